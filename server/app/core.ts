@@ -8,6 +8,7 @@ import type { Logger } from "../observability/logger.ts";
 import type { Metrics } from "../observability/metrics.ts";
 import type { Tracing } from "../observability/tracing.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
+import { TenantGate } from "../platform/tenant-gate.ts";
 import { Storage } from "../storage/storage.ts";
 import { createObserver, type Observer } from "./observer.ts";
 
@@ -33,6 +34,7 @@ export interface CoreOptions {
 export interface Core extends CoreOptions {
   observer: Observer;
   storage: Storage;
+  gate: TenantGate;
 }
 
 /**
@@ -51,5 +53,5 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   });
   // Either a commit that was never acknowledged, or damage.
   if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the journal");
-  return { ...options, observer, storage };
+  return { ...options, observer, storage, gate: new TenantGate() };
 }

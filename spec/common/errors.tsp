@@ -136,6 +136,12 @@ enum ErrorCode {
   /** The tenant must keep at least one owner. */
   @httpStatus(409) @rpcCode(-32041) LAST_OWNER,
 
+  /** An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed. */
+  @httpStatus(503) @rpcCode(-32060) TENANT_SUSPENDED,
+
+  /** An operator has archived or purged the tenant. */
+  @httpStatus(410) @rpcCode(-32061) TENANT_ARCHIVED,
+
   /** The resource does not exist. */
   @httpStatus(404) @rpcCode(-32004) NOT_FOUND,
 
@@ -205,6 +211,12 @@ enum CloseCode {
 
   /** The client read so slowly that more than `sendBufferBytes` were queued, or sent nothing for `silenceTimeout`. */
   @reconnect(Reconnect.atOnce) SLOW_CONSUMER: 4408,
+
+  /** An operator has archived or purged the tenant. See `TENANT_ARCHIVED`. */
+  @reconnect(Reconnect.notAtAll) TENANT_ARCHIVED: 4410,
+
+  /** An operator has suspended the tenant. See `TENANT_SUSPENDED`. */
+  @reconnect(Reconnect.later) TENANT_SUSPENDED: 4503,
 
   /** The client exceeded its rate limit in `limitedWindowsBeforeClose` consecutive windows. */
   @reconnect(Reconnect.later) FLOODING: 4429,

@@ -15,6 +15,10 @@ export const CLOSE_CODES = {
   PERMISSIONS_CHANGED: 4405,
   /** The client read so slowly that more than `sendBufferBytes` were queued, or sent nothing for `silenceTimeout`. */
   SLOW_CONSUMER: 4408,
+  /** An operator has archived or purged the tenant. See `TENANT_ARCHIVED`. */
+  TENANT_ARCHIVED: 4410,
+  /** An operator has suspended the tenant. See `TENANT_SUSPENDED`. */
+  TENANT_SUSPENDED: 4503,
   /** The client exceeded its rate limit in `limitedWindowsBeforeClose` consecutive windows. */
   FLOODING: 4429,
 } as const;
@@ -33,5 +37,7 @@ export const RECONNECT: Readonly<Record<number, Reconnect>> = {
   4403: "never",
   4405: "at-once",
   4408: "at-once",
+  4410: "never",
+  4503: "later",
   4429: "later",
 };

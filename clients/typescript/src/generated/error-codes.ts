@@ -103,6 +103,10 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   MEMBER_NOT_FOUND: { status: 404, retryable: false },
   /** The tenant must keep at least one owner. */
   LAST_OWNER: { status: 409, retryable: false },
+  /** An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed. */
+  TENANT_SUSPENDED: { status: 503, retryable: false },
+  /** An operator has archived or purged the tenant. */
+  TENANT_ARCHIVED: { status: 410, retryable: false },
   /** The resource does not exist. */
   NOT_FOUND: { status: 404, retryable: false },
   /** The request conflicts with the stored state. Example: an `Idempotency-Key` that was already used for a different request. */

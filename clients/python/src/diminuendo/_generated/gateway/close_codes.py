@@ -26,6 +26,12 @@ PERMISSIONS_CHANGED: Final = 4405
 SLOW_CONSUMER: Final = 4408
 """The client read so slowly that more than `sendBufferBytes` were queued, or sent nothing for `silenceTimeout`."""
 
+TENANT_ARCHIVED: Final = 4410
+"""An operator has archived or purged the tenant. See `TENANT_ARCHIVED`."""
+
+TENANT_SUSPENDED: Final = 4503
+"""An operator has suspended the tenant. See `TENANT_SUSPENDED`."""
+
 FLOODING: Final = 4429
 """The client exceeded its rate limit in `limitedWindowsBeforeClose` consecutive windows."""
 
@@ -40,6 +46,8 @@ RECONNECT: Mapping[int, Reconnect] = {
     4403: "never",
     4405: "at-once",
     4408: "at-once",
+    4410: "never",
+    4503: "later",
     4429: "later",
 }
 """Reconnect policy by close code. Codes that are not listed come from an intermediary: reconnect."""

@@ -46,6 +46,8 @@
 - `BUDGET_EXCEEDED`: The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month.
 - `MEMBER_NOT_FOUND`: The user is not a member of the tenant.
 - `LAST_OWNER`: The tenant must keep at least one owner.
+- `TENANT_SUSPENDED`: An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed.
+- `TENANT_ARCHIVED`: An operator has archived or purged the tenant.
 - `NOT_FOUND`: The resource does not exist.
 - `CONFLICT`: The request conflicts with the stored state. Example: an `Idempotency-Key` that was already used for a different request.
 - `VERSION_CONFLICT`: The resource has changed since the version named in the request. Read it again before retrying. The version comes from
@@ -118,6 +120,8 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "BUDGET_EXCEEDED": ErrorCodeFacts(402, -32048, False, False),
     "MEMBER_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
     "LAST_OWNER": ErrorCodeFacts(409, -32041, False, False),
+    "TENANT_SUSPENDED": ErrorCodeFacts(503, -32060, False, False),
+    "TENANT_ARCHIVED": ErrorCodeFacts(410, -32061, False, False),
     "NOT_FOUND": ErrorCodeFacts(404, -32004, False, False),
     "CONFLICT": ErrorCodeFacts(409, -32042, False, False),
     "VERSION_CONFLICT": ErrorCodeFacts(409, -32002, False, False),
@@ -158,6 +162,8 @@ BY_RPC_CODE: Mapping[int, str] = {
     -32040: "INSUFFICIENT_CREDITS",
     -32048: "BUDGET_EXCEEDED",
     -32041: "LAST_OWNER",
+    -32060: "TENANT_SUSPENDED",
+    -32061: "TENANT_ARCHIVED",
     -32004: "NOT_FOUND",
     -32042: "CONFLICT",
     -32045: "PRECONDITION_FAILED",

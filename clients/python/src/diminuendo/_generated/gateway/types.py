@@ -96,6 +96,8 @@ ErrorCode: TypeAlias = Literal[
     "BUDGET_EXCEEDED",
     "MEMBER_NOT_FOUND",
     "LAST_OWNER",
+    "TENANT_SUSPENDED",
+    "TENANT_ARCHIVED",
     "NOT_FOUND",
     "CONFLICT",
     "VERSION_CONFLICT",
