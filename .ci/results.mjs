@@ -1,11 +1,13 @@
-// Reads the JSON report of a test run. Prints how many tests passed and failed, and adds the failed ones to a list.
-//   node results.mjs REPORT STEP LIST
+// Reads the JSON reports of a test run.
+//   node results.mjs failed REPORT                  prints the files with failures
+//   node results.mjs count STEP FOLDER REPORT...    prints how many tests passed and failed
+// A file counts as in the last report that has it. Its failures there are added to FOLDER/failures, earlier ones to FOLDER/unsteady.
 import { appendFileSync, readFileSync } from "node:fs";
-import { relative } from "node:path";
+import { join, relative } from "node:path";
 
 const LINES_SHOWN = 12;
-const [report, step, list] = process.argv.slice(2);
-const { numPassedTests, numFailedTests, numPendingTests, testResults } = JSON.parse(readFileSync(report, "utf8"));
+
+const filesOf = (report) => JSON.parse(readFileSync(report, "utf8")).testResults;
 
 const shorten = (text) =>
   (text ?? "")
@@ -13,14 +15,32 @@ const shorten = (text) =>
     .filter((line) => !line.includes("node_modules"))
     .slice(0, LINES_SHOWN)
     .join("\n    ");
-const failures = testResults.flatMap(({ name, status, message, assertionResults }) => {
+
+function failuresOf({ name, status, message, assertionResults }) {
   const file = relative(process.cwd(), name);
   const failed = assertionResults.filter((test) => test.status !== "passed");
   // A file that cannot be loaded is a failure, too.
   if (failed.length === 0) return status === "failed" ? [`${file}\n    ${shorten(message)}`] : [];
   return failed.map((test) => `${file} > ${test.fullName} (${test.status})\n    ${shorten(test.failureMessages?.[0])}`);
-});
-for (const failure of failures) appendFileSync(list, `${step}: ${failure}\n`);
+}
 
-const failedTests = numFailedTests + numPendingTests;
-process.stdout.write(`${numPassedTests} ${Math.max(failedTests, failures.length)}\n`);
+function printFailed(report) {
+  for (const file of filesOf(report)) if (failuresOf(file).length > 0) process.stdout.write(`${file.name}\n`);
+}
+
+function count(step, folder, ...reports) {
+  const list = (name, failures) => appendFileSync(join(folder, name), failures.map((failure) => `${step}: ${failure}\n`).join(""));
+  const latest = new Map();
+  for (const file of reports.flatMap(filesOf)) {
+    if (latest.has(file.name) && failuresOf(file).length === 0) list("unsteady", failuresOf(latest.get(file.name)));
+    latest.set(file.name, file);
+  }
+  const files = [...latest.values()];
+  const failures = files.flatMap(failuresOf);
+  list("failures", failures);
+  const passed = files.flatMap(({ assertionResults }) => assertionResults).filter(({ status }) => status === "passed");
+  process.stdout.write(`${passed.length} ${failures.length}\n`);
+}
+
+const [command, ...args] = process.argv.slice(2);
+({ failed: printFailed, count })[command](...args);
