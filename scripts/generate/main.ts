@@ -13,6 +13,7 @@ import { emitConsole } from "./console.ts";
 import { readExamples } from "./examples.ts";
 import { emitGateway } from "./gateway.ts";
 import { type OpenApi, withErrorResponses } from "./openapi.ts";
+import { basicOpenApi } from "./openapi-basic.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
 import { correctOpenApi30 } from "./openapi-previous.ts";
 import { withDiscriminators } from "./openapi-unions.ts";
@@ -75,7 +76,9 @@ async function generate(): Promise<Map<string, string>> {
         withDiscriminators(withDetails(withErrorResponses(found, protocol), protocol, { full, minimal }), protocol);
       const openapi = complete(spec.openapi.main);
       generated.set(`generated/openapi/${name}.json`, json(openapi));
-      generated.set(`generated/openapi/${name}-3.0.json`, json(correctOpenApi30(complete(spec.openapi.previous))));
+      const previous = correctOpenApi30(complete(spec.openapi.previous));
+      generated.set(`generated/openapi/${name}-3.0.json`, json(previous));
+      generated.set(`generated/openapi/${name}-basic.json`, json(basicOpenApi(previous)));
       for (const [file, content] of spec.jsonSchemas) {
         if (file.replace(/\.json$/, "") in $defs) generated.set(`generated/json-schema/${folder}${file}`, json(JSON.parse(content)));
       }

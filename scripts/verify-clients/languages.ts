@@ -8,7 +8,7 @@ export interface Language {
   /** Example program in `programs/`, with its place in the folder. */
   program: readonly [name: string, place: string];
   /** OpenAPI document that the generator understands best. */
-  document: "gateway.json" | "gateway-3.0.json";
+  document: "gateway.json" | "gateway-3.0.json" | "gateway-basic.json";
   /** Commands that generate and compile. The document is `openapi.json`. */
   build: readonly (readonly string[])[];
   /** Command that runs the program. The address of the gateway is added. */
@@ -18,6 +18,8 @@ export interface Language {
 const OPENAPI_GENERATOR = "7.27.0";
 const JAR = `org/openapitools/openapi-generator-cli/${OPENAPI_GENERATOR}/openapi-generator-cli-${OPENAPI_GENERATOR}.jar`;
 const OAPI_CODEGEN = "github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0";
+const PROGENITOR = "progenitor@0.16.1";
+const RUST_FEATURES = ["reqwest/json", "reqwest/query", "reqwest/stream", "serde/derive", "chrono/serde", "uuid/serde", "tokio/full"];
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
   python: {
@@ -59,5 +61,17 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
       ["mvn", "--quiet", "--batch-mode", "compile", "dependency:copy-dependencies", "-DoutputDirectory=target/libraries"],
     ],
     run: ["java", "-cp", "target/classes:target/libraries/*", "Main"],
+  },
+  rust: {
+    needs: ["cargo"],
+    program: ["main.rs", "src/main.rs"],
+    document: "gateway-basic.json",
+    build: [
+      ["cargo", "init", "--quiet", "--name", "client", "--vcs", "none"],
+      ["cargo", "add", "--quiet", PROGENITOR, "futures", "regress", "serde_json"],
+      ["cargo", "add", "--quiet", "reqwest", "serde", "chrono", "uuid", "tokio", "--features", RUST_FEATURES.join(",")],
+      ["cargo", "build", "--quiet"],
+    ],
+    run: ["target/debug/client"],
   },
 };

@@ -10,10 +10,11 @@ export interface PageGroup {
   pages: readonly Page[];
 }
 
-/** Name and subject of the machine-readable documents, by their folder and the version at the end of their names. */
+/** Name and subject of the machine-readable documents, by their folder and the variant at the end of their names. */
 const DOCUMENTS: Readonly<Record<string, { name: string; about: string }>> = {
   openapi: { name: "OpenAPI 3.1", about: "REST" },
   "openapi-3.0": { name: "OpenAPI 3.0", about: "the same, for generators that do not support 3.1" },
+  "openapi-basic": { name: "OpenAPI 3.0", about: "one type of result for each endpoint, for generators such as progenitor" },
   asyncapi: { name: "AsyncAPI 3", about: "WebSocket messages and events" },
   openrpc: { name: "OpenRPC", about: "JSON-RPC methods" },
 };
@@ -54,7 +55,7 @@ export function titleOf({ name }: ProtocolModel): string {
 
 function documentLink(path: string, folder: string): string {
   const [, kind = ""] = path.split("/");
-  const [version = ""] = /-\d+\.\d+(?=\.json$)/.exec(path) ?? [];
-  const { name, about } = DOCUMENTS[kind + version] ?? { name: kind, about: "" };
+  const [variant = ""] = /-(\d+\.\d+|basic)(?=\.json$)/.exec(path) ?? [];
+  const { name, about } = DOCUMENTS[kind + variant] ?? { name: kind, about: "" };
   return `${name}: ${link(basename(path), relative(folder, path))} (${about})`;
 }
