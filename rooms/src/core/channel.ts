@@ -26,6 +26,8 @@ export interface ChannelOptions {
   readonly storage: RoomStorage;
   readonly clock: PublicationClock;
   readonly onError: ErrorHandler;
+  /** Deletion of an earlier log with the same ID, which has to end first. */
+  readonly deletion?: Promise<void> | undefined;
 }
 
 /** Events that may have to be removed later. Times are those of `performance.now()`. */
@@ -79,6 +81,11 @@ export class Channel implements LogSubscriber {
   /** The log if it is open. */
   get opened(): OpenLog | null {
     return this.#open;
+  }
+
+  /** Whether the log is neither open nor being opened. */
+  get isClosed(): boolean {
+    return this.#opening === null;
   }
 
   /** Opens the log. @throws StorageError */
@@ -147,7 +154,8 @@ export class Channel implements LogSubscriber {
   }
 
   async #openLog(): Promise<OpenLog> {
-    const { storage } = this.#options;
+    const { storage, deletion } = this.#options;
+    if (deletion !== undefined) await deletion;
     const { log, epoch, removed, recent } = await storage.open(this.logId);
     this.#open = { log, epoch, removed, recent: new RecentEvents(recent), trail: new Trail(log.committedSeq) };
     storage.broadcaster.joinLog(this.logId, this);

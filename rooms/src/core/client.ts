@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
+import type { ReplayPlan } from "../../../log/replay.ts";
 import type { Subscriptions } from "./audience.ts";
-import { continueAfter, cursorAt, planJoin, type RoomCursor, type SuspendedRoom } from "./cursor.ts";
+import type { OpenLog } from "./channel.ts";
+import { continueAfter, planJoin, type RoomCursor, type SuspendedRoom } from "./cursor.ts";
 import { ANY_EVENT, checkEventName, type NewRoom } from "./definitions.ts";
 import type { Triggered } from "./event-intake.ts";
 import type { RoomEvent } from "./events.ts";
@@ -8,7 +10,7 @@ import type { HistoryQuery } from "./history.ts";
 import { HISTORY_EVENTS, HISTORY_RATE, JOINED_ROOMS, SUBSCRIPTIONS, TRIGGER_RATE } from "./limits.ts";
 import { Membership } from "./membership.ts";
 import { RateWindow } from "./rate-window.ts";
-import type { Room } from "./room.ts";
+import { type Room, roomNotFound } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { Rooms } from "./rooms.ts";
 import type { Participant, Transport } from "./wire.ts";
@@ -66,6 +68,11 @@ export interface SuspendedClient {
   readonly rooms: readonly SuspendedRoom[];
 }
 
+/** Request to enter a room, with a plan in place of the cursor if a connection is resumed. */
+interface Entry extends Omit<JoinRequest, "roomId"> {
+  readonly plan?: (open: OpenLog) => ReplayPlan;
+}
+
 /** A connection to a client, with the rooms that it is in. */
 export class Client {
   readonly id: string = randomUUID();
@@ -88,6 +95,11 @@ export class Client {
   /** Returns the IDs of the rooms that it is in. */
   rooms(): string[] {
     return [...this.#joined.keys()];
+  }
+
+  /** Whether it is in a room. */
+  isIn(roomId: string): boolean {
+    return this.#joined.has(roomId);
   }
 
   /** Returns the names of the events that it receives in a room. */
@@ -142,10 +154,10 @@ export class Client {
   async trigger({ roomId, ...event }: TriggerRequest): Promise<Triggered> {
     const room = this.#rooms.find(roomId, this.user);
     this.#rooms.assertPermitted(this.user, "write");
-    if (room.isInbox) await this.#rooms.assertUserOf(room);
-    else this.#membership(roomId);
+    if (!room.isInbox) this.#membership(roomId);
     this.#triggers ??= new RateWindow(TRIGGER_RATE);
     this.#triggers.admit("events");
+    if (room.isInbox) await this.#rooms.assertUserOf(room);
     return room.intake.send({ ...event, from: this.user.id });
   }
 
@@ -168,21 +180,26 @@ export class Client {
     return this.#rooms.delete(roomId, this.user);
   }
 
-  /** Returns the rooms that its user may see. */
+  /** Returns the rooms that its user may see. @throws RoomError */
   listRooms(): Room[] {
+    this.#rooms.assertPermitted(this.user, "read");
     return this.#rooms.list(this.user);
   }
 
-  /** Ends it. Its user stays in the rooms for a short time. Returns what `resume` of a later connection needs. */
-  close(): SuspendedClient {
+  /**
+   * Ends it. Returns what `resume` of a later connection needs.
+   *
+   * @param options `isLost` unless it was ended on purpose: its user then stays in the rooms for a short time
+   */
+  close({ isLost = true } = {}): SuspendedClient {
     this.#isClosed = true;
     const rooms = new Map(Array.from(this.#entering.values(), ({ room }) => [room.roomId, room]));
     for (const [roomId, { names, fromSeq, liveSince }] of this.#joined) {
       const epoch = this.#rooms.get(roomId)?.channel.opened?.epoch ?? null;
       rooms.set(roomId, { roomId, names, epoch, fromSeq, liveSince });
     }
-    for (const roomId of this.#joined.keys()) this.remove(roomId, true);
     this.#rooms.disconnect(this);
+    for (const roomId of this.#joined.keys()) this.remove(roomId, isLost);
     return { roomIds: [...rooms.keys()], rooms: [...rooms.values()] };
   }
 
@@ -191,7 +208,7 @@ export class Client {
    * `start` of each result.
    *
    * @param cursor epoch and number of the last event that the client has received, separated by a dot; `0` if it has received none; or the
-   * result of `cursor`
+   * result of `cursorAt`
    * @returns the rooms that it may still enter
    */
   async resume({ rooms }: SuspendedClient, cursor: string): Promise<Joined[]> {
@@ -199,22 +216,22 @@ export class Client {
     const joined = rooms.map(async (suspended) => {
       try {
         const room = this.#rooms.find(suspended.roomId, this.user);
+        this.#rooms.assertPermitted(this.user, "read");
         const { epoch, names } = suspended;
-        const request = { events: [...(names ?? [])] };
-        if (epoch === null) return await this.#enterInTurn(room, suspended, names === null ? {} : request, true);
-        const afterSeq = continueAfter(suspended, received, await room.channel.open());
-        return await this.#enterInTurn(room, suspended, { ...request, afterSeq, epoch }, false);
+        const request = names === null ? {} : { events: [...names] };
+        if (epoch === null) return await this.#enterInTurn(room, suspended, request, true);
+        const plan = (open: OpenLog): ReplayPlan => {
+          if (open.epoch !== epoch) throw roomNotFound(room.id);
+          // Also if missed events were removed: this client would take a reset for new events.
+          return { resume: "continued", afterSeq: continueAfter(suspended, received, open) };
+        };
+        return await this.#enterInTurn(room, suspended, { ...request, plan }, false);
       } catch (error) {
         if (error instanceof RoomError) return [];
         throw error;
       }
     });
     return (await Promise.all(joined)).flat();
-  }
-
-  /** Returns a cursor that covers all that was sent to it. Valid once the replays of all rooms have ended. */
-  cursor(): string {
-    return cursorAt(this.#rooms.clock.position);
   }
 
   /** Ends its membership of a room. For the core. @param isLost whether its user may come back soon */
@@ -229,7 +246,7 @@ export class Client {
   }
 
   /** Enters a room once earlier requests for the same room have ended. */
-  async #enterInTurn(room: Room, suspended: SuspendedRoom, request: Omit<JoinRequest, "roomId">, asksHook: boolean): Promise<Joined> {
+  async #enterInTurn(room: Room, suspended: SuspendedRoom, request: Entry, asksHook: boolean): Promise<Joined> {
     const earlier = this.#entering.get(room.id)?.end;
     const { promise: end, resolve } = Promise.withResolvers<void>();
     this.#entering.set(room.id, { room: suspended, end });
@@ -242,7 +259,7 @@ export class Client {
     }
   }
 
-  async #enter(room: Room, { events, ...cursor }: Omit<JoinRequest, "roomId">, asksHook: boolean): Promise<Joined> {
+  async #enter(room: Room, { events, plan: planOf, afterSeq, epoch }: Entry, asksHook: boolean): Promise<Joined> {
     const { id, definition } = room;
     if (!this.#joined.has(id)) {
       if (this.#joined.size >= JOINED_ROOMS) throw new RoomError("INVALID_REQUEST", `A connection can be in ${JOINED_ROOMS} rooms.`);
@@ -252,10 +269,13 @@ export class Client {
     await room.channel.pruning;
     // The room and the log do not change until the membership exists.
     if (this.#isClosed) throw new RoomError("JOIN_DENIED", "The connection is closed.");
+    // The user may have lost the invitation while the application decided.
+    if (asksHook) this.#rooms.find(id, this.user);
     const known = this.#joined.get(id);
     const names =
       events === undefined ? (known?.names ?? new Set(definition.defaultSubscriptions ?? [ANY_EVENT])) : subscriptions([], events);
-    const plan = planJoin(cursor, open, names, definition);
+    const cursor = afterSeq === undefined ? {} : { afterSeq, ...(epoch !== undefined && { epoch }) };
+    const plan = planOf?.(open) ?? planJoin(cursor, open, names, definition);
     const seq = open.log.committedSeq;
     const isNew = known === undefined;
     if (isNew) room.enter(this);
@@ -269,8 +289,24 @@ export class Client {
     }
     const history = plan.resume === "live" ? await this.#historyOf(room, seq, isNew) : null;
     if (isNew) this.#rooms.hooks.notify("onJoined", this, room);
-    const start = () => membership.start();
-    return { room, epoch: open.epoch, seq, ...plan, participants: room.participants(), events: [...names], history, start };
+    return {
+      room,
+      epoch: open.epoch,
+      seq,
+      resume: plan.resume,
+      afterSeq: plan.afterSeq,
+      get participants() {
+        return room.participants();
+      },
+      events: [...names],
+      history,
+      start: () => this.#start(id, membership),
+    };
+  }
+
+  async #start(roomId: string, membership: Membership): Promise<void> {
+    await membership.start();
+    if (membership.hasFailed && this.#joined.get(roomId) === membership) this.leave(roomId);
   }
 
   /** Reads the events that a room sends to those who join it. */

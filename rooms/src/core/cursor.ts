@@ -23,21 +23,24 @@ export interface SuspendedRoom {
 
 /** Progress of a client that keeps one cursor for all rooms. */
 export interface Received {
-  /** Room and number of the last event. */
-  readonly epoch: string;
-  readonly seq: number;
-  /** The client has everything that was published up to this position; null if the last event is too old to know. */
+  /** Last events of the rooms that the cursor names, by epoch. */
+  readonly seqs: ReadonlyMap<string, number>;
+  /** Of other rooms, the client has everything that was published up to this position; null if that is unknown. */
   readonly position: number | null;
 }
 
 /** Cursor of a client that has received nothing. */
-const NOTHING = "0";
+export const NO_CURSOR = "0";
 /** Begins a cursor that is a position. */
 const POSITION = "@";
 
-/** Returns the cursor of a client that has received everything up to a position. */
-export function cursorAt(position: number): string {
-  return `${POSITION}${position}`;
+/**
+ * Returns the cursor of a client that has received everything up to a position.
+ *
+ * @param events cursors of the last events that it has received since, one for each room
+ */
+export function cursorAt(position: number, events: Iterable<string> = []): string {
+  return [`${POSITION}${position}`, ...events].join(" ");
 }
 
 /**
@@ -46,20 +49,27 @@ export function cursorAt(position: number): string {
  * @param opened finds the log with an epoch
  */
 export function readCursor(cursor: string, opened: (epoch: string) => OpenLog | undefined): Received | null {
-  if (cursor === NOTHING) return null;
-  if (cursor.startsWith(POSITION)) return { epoch: "", seq: 0, position: Number(cursor.slice(1)) || 0 };
-  const dot = cursor.lastIndexOf(".");
-  const epoch = cursor.slice(0, dot);
-  const seq = Number(cursor.slice(dot + 1));
+  if (cursor === NO_CURSOR) return null;
+  if (cursor.startsWith(POSITION)) {
+    const [position, ...events] = cursor.slice(1).split(" ");
+    return { seqs: new Map(events.map(readEventCursor)), position: Number(position) || 0 };
+  }
+  const [epoch, seq] = readEventCursor(cursor);
   const position = opened(epoch)?.trail.positionOf(seq) ?? 0;
-  return { epoch, seq, position: position === 0 ? null : position - 1 };
+  return { seqs: new Map([[epoch, seq]]), position: position === 0 ? null : position - 1 };
+}
+
+function readEventCursor(cursor: string): [epoch: string, seq: number] {
+  const dot = cursor.lastIndexOf(".");
+  return [cursor.slice(0, dot), Number.parseInt(cursor.slice(dot + 1), 10) || 0];
 }
 
 /** Returns the event after which a client continues in a room. */
-export function continueAfter({ fromSeq, liveSince }: SuspendedRoom, received: Received | null, { epoch, trail }: OpenLog): number {
+export function continueAfter({ fromSeq, liveSince }: SuspendedRoom, received: Received | null, { epoch, trail, log }: OpenLog): number {
   if (received === null) return fromSeq;
-  const { position, seq } = received;
-  if (received.epoch === epoch) return Math.max(fromSeq, seq);
+  const { position, seqs } = received;
+  const seq = seqs.get(epoch);
+  if (seq !== undefined) return Math.max(fromSeq, Math.min(seq, log.committedSeq));
   if (liveSince === null || (position !== null && position < liveSince)) return fromSeq;
   return Math.max(fromSeq, trail.seqAt(position ?? 0));
 }

@@ -43,6 +43,7 @@ export const ANY_EVENT = "*";
 
 const ROOM_ID = /^(?!\.{1,2}$)[a-z0-9._-]{1,64}$/;
 const EVENT_NAME = /^[A-Za-z0-9._:/-]{1,64}$/;
+const DESCRIBED_ISSUES = 20;
 const NAME_LENGTH = 200;
 const DESCRIPTION_LENGTH = 2000;
 
@@ -82,6 +83,15 @@ export function definitionOf({ events }: RoomDefinition, name: string): EventDef
 /** Returns the number of events that a definition stores. */
 export function storedEvents({ history }: EventDefinition): number {
   return history?.enabled ? history.limit : 0;
+}
+
+/** Describes why data does not match the schema of an event. */
+export function describeIssues(event: string, issues: readonly StandardSchemaV1.Issue[]): string {
+  const described = issues.slice(0, DESCRIBED_ISSUES).map(({ path = [], message }) => {
+    const keys = path.map((part) => String(typeof part === "object" ? part.key : part));
+    return keys.length === 0 ? message : `${keys.join(".")}: ${message}`;
+  });
+  return `Event '${event}': ${described.join("; ")}`;
 }
 
 function invalid(message: string): RoomError {

@@ -1,11 +1,11 @@
 import type { OpenLog } from "./channel.ts";
-import { ANY_EVENT, checkEventName, definitionOf, type EventDefinition } from "./definitions.ts";
-import type { DraftEvent } from "./events.ts";
-import type { HookRunner } from "./hook-runner.ts";
+import { checkEventName, definitionOf, describeIssues, type EventDefinition } from "./definitions.ts";
+import { type DraftEvent, parseEvent, type RoomEvent } from "./events.ts";
 import { CLIENT_EVENT_ID_LENGTH, DATA_BYTES, HOOK_MS, META_BYTES, WAITING_EVENTS } from "./limits.ts";
 import { OrderedTasks } from "./ordered-tasks.ts";
-import type { Room } from "./room.ts";
+import type { Room, RoomParts } from "./room.ts";
 import { RoomError } from "./room-error.ts";
+import type { IdentifiedEvent } from "./storage.ts";
 import { withTimeLimit } from "./time-limit.ts";
 
 /** Result of sending an event. */
@@ -18,20 +18,28 @@ export interface Triggered {
   readonly ts: number;
 }
 
+/** An event that may be appended, with its data and `meta` as JSON. */
+interface CheckedEvent {
+  readonly draft: DraftEvent;
+  readonly data: string;
+  readonly meta: string | undefined;
+}
+
 /** Takes the events that are sent to a room: checks them, asks the application, and appends them to the log in the order of arrival. */
 export class EventIntake {
   readonly #room: Room;
-  readonly #hooks: HookRunner;
-  readonly #tasks = new OrderedTasks();
+  readonly #parts: RoomParts;
+  readonly #checks = new OrderedTasks();
+  readonly #appends = new OrderedTasks();
 
-  constructor(room: Room, hooks: HookRunner) {
+  constructor(room: Room, parts: RoomParts) {
     this.#room = room;
-    this.#hooks = hooks;
+    this.#parts = parts;
   }
 
-  /** Whether events wait to be appended. */
+  /** Whether no events wait to be appended. */
   get isIdle(): boolean {
-    return this.#tasks.length === 0;
+    return this.#appends.length === 0;
   }
 
   /**
@@ -41,67 +49,99 @@ export class EventIntake {
    * @throws StorageError
    */
   async send(draft: DraftEvent): Promise<Triggered> {
+    return await this.submit(draft);
+  }
+
+  /** Like `send`, but throws synchronously if the event is rejected without waiting for an asynchronous schema or hook. */
+  submit(draft: DraftEvent): Promise<Triggered> {
     const { channel, id, definition } = this.#room;
     checkEventName(draft.event);
-    if (definitionOf(definition, draft.event) === undefined) {
-      throw new RoomError("EVENT_NOT_ALLOWED", `Room '${id}' does not accept events named '${draft.event}'.`);
-    }
+    const event = definitionOf(definition, draft.event);
+    if (event === undefined) throw new RoomError("EVENT_NOT_ALLOWED", `Room '${id}' does not accept events named '${draft.event}'.`);
     if ((draft.clientEventId?.length ?? 0) > CLIENT_EVENT_ID_LENGTH) {
       throw new RoomError("INVALID_REQUEST", `clientEventId must have at most ${CLIENT_EVENT_ID_LENGTH} characters.`);
     }
-    if (this.#tasks.length >= WAITING_EVENTS) {
+    if (this.#checks.length >= WAITING_EVENTS) {
       throw new RoomError("RATE_LIMITED", `${WAITING_EVENTS} events of room '${id}' wait for the application.`, HOOK_MS.beforeEach);
     }
-    const open = channel.opened ?? (await channel.open());
-    const triggered = await this.#tasks.run(() => this.#take(draft, open));
-    await open.log.whenPersisted(triggered.seq);
-    return triggered;
+    const checking = this.#checks.run(() => this.#check(draft, event));
+    const appended = this.#appends.run(() =>
+      andThen(checking, (checked) => {
+        this.#room.assertExists();
+        return andThen(channel.opened ?? channel.open(), (open) => this.#append(checked, open));
+      }),
+    );
+    return andThen(appended, async (triggered) => {
+      await channel.opened?.log.whenPersisted(triggered.seq);
+      return triggered;
+    }) as Promise<Triggered>;
   }
 
-  #take(draft: DraftEvent, open: OpenLog): Triggered | Promise<Triggered> {
+  #check(draft: DraftEvent, definition: EventDefinition): CheckedEvent | Promise<CheckedEvent> {
     this.#room.assertExists();
-    const { from, clientEventId } = draft;
-    const known = clientEventId === undefined ? undefined : open.recent.find(from, clientEventId);
-    if (known !== undefined) return { seq: known.seq, duplicate: true, epoch: open.epoch, ts: known.ts };
-    const definition = definitionOf(this.#room.definition, draft.event) ?? { name: ANY_EVENT };
-    if (definition.schema === undefined && this.#hooks.hooks.beforeEach === undefined) return this.#append(draft, open);
-    return this.#checkAndAppend(draft, definition, open);
+    // The application has decided on an event that is sent again.
+    if (earlier(draft, this.#room.channel.opened) !== undefined) return encoded(draft);
+    return andThen(validate(definition, draft), (valid) =>
+      andThen(this.#parts.hooks.beforeEach(valid, this.#room), (change) => {
+        if (!change) return encoded(valid);
+        const changed = { ...valid, ...change };
+        return "data" in change ? andThen(validate(definition, changed), encoded) : encoded(changed);
+      }),
+    );
   }
 
-  async #checkAndAppend(draft: DraftEvent, definition: EventDefinition, open: OpenLog): Promise<Triggered> {
-    let checked: DraftEvent = { ...draft, data: await validate(definition, draft) };
-    const change = await this.#hooks.beforeEach(checked, this.#room);
-    if (change !== undefined) {
-      checked = { ...checked, ...change };
-      if ("data" in change) checked = { ...checked, data: await validate(definition, checked) };
-    }
+  #append({ draft, data, meta }: CheckedEvent, open: OpenLog): Triggered {
+    const { log, epoch, recent } = open;
     this.#room.assertExists();
-    return this.#append(checked, open);
-  }
-
-  #append(draft: DraftEvent, { log, epoch, recent }: OpenLog): Triggered {
-    const data = jsonOf(draft.data, "data", DATA_BYTES) ?? "null";
-    const meta = jsonOf(draft.meta, "meta", META_BYTES);
+    const known = earlier(draft, open);
+    if (known !== undefined) return { seq: known.seq, duplicate: true, epoch, ts: known.ts };
     log.assertNotStalled();
     const seq = log.lastSeq + 1;
     const ts = log.now();
-    log.appendJson(this.#room.channel.format.write(seq, ts, draft, data, meta));
+    const json = this.#room.channel.format.write(seq, ts, draft, data, meta);
+    log.appendJson(json);
     const { from, clientEventId } = draft;
     if (clientEventId !== undefined) recent.add({ from, clientEventId, seq, ts });
+    const { afterEach, onEvicted } = this.#parts.hooks.hooks;
+    if (afterEach !== undefined || onEvicted !== undefined) {
+      log
+        .whenCommitted(seq)
+        .then(() => this.#afterCommit(parseEvent(json)))
+        .catch((error: unknown) => this.#parts.onError(error, "onEvicted"));
+    }
     return { seq, duplicate: false, epoch, ts };
+  }
+
+  async #afterCommit(event: RoomEvent): Promise<void> {
+    const { hooks, stored } = this.#parts;
+    const evicted = hooks.hooks.onEvicted === undefined ? null : stored.evictOldest(this.#room, event);
+    hooks.notify("afterEach", event, this.#room, this.#room.channel.audience.countOf(event.event));
+    await evicted;
   }
 }
 
-/** Returns the data as its schema returns it. @throws RoomError VALIDATION_FAILED */
-async function validate({ name, schema }: EventDefinition, { event, data }: DraftEvent): Promise<unknown> {
-  if (schema === undefined) return data;
-  const result = await withTimeLimit(schema["~standard"].validate(data), HOOK_MS.beforeEach);
-  if (result.issues === undefined) return result.value;
-  const issues = result.issues.map(({ path = [], message }) => {
-    const keys = path.map((part) => String(typeof part === "object" ? part.key : part));
-    return keys.length === 0 ? message : `${keys.join(".")}: ${message}`;
+/** Continues with a value at once, or when it is there. */
+function andThen<T, Next>(value: T | Promise<T>, next: (value: T) => Next | Promise<Next>): Next | Promise<Next> {
+  return value instanceof Promise ? value.then(next) : next(value);
+}
+
+/** Finds the event that has the same sender and ID. */
+function earlier({ from, clientEventId }: DraftEvent, open: OpenLog | null): IdentifiedEvent | undefined {
+  return clientEventId === undefined ? undefined : open?.recent.find(from, clientEventId);
+}
+
+function encoded(draft: DraftEvent): CheckedEvent {
+  return { draft, data: jsonOf(draft.data, "data", DATA_BYTES) ?? "null", meta: jsonOf(draft.meta, "meta", META_BYTES) };
+}
+
+/** Returns an event with its data as the schema returns it. @throws RoomError VALIDATION_FAILED */
+function validate({ schema }: EventDefinition, draft: DraftEvent): DraftEvent | Promise<DraftEvent> {
+  if (schema === undefined) return draft;
+  const checking = schema["~standard"].validate(draft.data);
+  return andThen(checking instanceof Promise ? withTimeLimit(checking, HOOK_MS.beforeEach) : checking, (result) => {
+    if (result.issues === undefined) return { ...draft, data: result.value };
+    throw new RoomError("VALIDATION_FAILED", describeIssues(draft.event, result.issues));
   });
-  throw new RoomError("VALIDATION_FAILED", `Event '${name === ANY_EVENT ? event : name}': ${issues.join("; ")}`);
 }
 
 /** @throws RoomError INVALID_REQUEST if the value is too large, or is no JSON */

@@ -45,26 +45,22 @@ export class History {
     return [...events.slice(range.start, range.end), ...older];
   }
 
-  /**
-   * Reads the stored events that are about to be removed: those beyond the limits, or all if the room is deleted.
-   *
-   * @param before later events stay, unless the room is deleted
-   * @returns a function that tells the application once they are removed
-   */
-  async evicted(room: Room, isDeleted: boolean, before: number): Promise<() => void> {
-    if (this.#hooks.hooks.onEvicted === undefined) return () => {};
-    const evicted = await Promise.all(
-      room.definition.events.map(async (definition) => {
-        const limit = storedEvents(definition);
-        if (limit === 0) return [];
-        const start = isDeleted ? 0 : limit;
-        const events = await this.#select(room, definition, start, start + HISTORY_EVENTS, Number.MAX_SAFE_INTEGER);
-        return events.filter(({ ts }) => isDeleted || ts < before);
-      }),
-    );
-    return () => {
-      for (const [name, events] of Map.groupBy(evicted.flat(), ({ event }) => event)) this.#hooks.notify("onEvicted", room, name, events);
-    };
+  /** Passes to the application the stored event that a new one displaces from the history. */
+  async evictOldest(room: Room, { event, seq }: RoomEvent): Promise<void> {
+    const definition = definitionOf(room.definition, event);
+    const limit = definition === undefined ? 0 : storedEvents(definition);
+    if (definition !== undefined && limit > 0) this.#evict(room, await this.#select(room, definition, limit, limit + 1, seq));
+  }
+
+  /** Passes to the application the history of a room that is deleted. */
+  async evictAll(room: Room): Promise<void> {
+    if (this.#hooks.hooks.onEvicted === undefined) return;
+    await room.channel.open();
+    this.#evict(room, await this.#stored(room, undefined, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER));
+  }
+
+  #evict(room: Room, evicted: readonly RoomEvent[]): void {
+    for (const [name, events] of Map.groupBy(evicted, ({ event }) => event)) this.#hooks.notify("onEvicted", room, name, events);
   }
 
   /** Returns the newest events that a room stores, in any order. */

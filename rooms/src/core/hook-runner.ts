@@ -32,12 +32,16 @@ export class HookRunner {
     }
   }
 
-  /** @throws RoomError if the application rejects the event */
-  async beforeEach(event: DraftEvent, room: Room): Promise<EventChange | undefined> {
-    try {
-      return (await withTimeLimit(this.hooks.beforeEach?.(event, room), HOOK_MS.beforeEach)) ?? undefined;
-    } catch (error) {
+  /** Returns a promise only if the hook does. @throws RoomError if the application rejects the event */
+  beforeEach(event: DraftEvent, room: Room): EventChange | undefined | Promise<EventChange | undefined> {
+    const reject = (error: unknown): never => {
       throw this.#rejection(error, "beforeEach", "VALIDATION_FAILED", "The application has rejected the event.");
+    };
+    try {
+      const change = this.hooks.beforeEach?.(event, room) as EventChange | undefined | Promise<EventChange | undefined>;
+      return change instanceof Promise ? withTimeLimit(change, HOOK_MS.beforeEach).catch(reject) : change;
+    } catch (error) {
+      return reject(error);
     }
   }
 

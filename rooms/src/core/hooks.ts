@@ -28,7 +28,7 @@ export interface RoomHooks {
   onCreated?(room: Room): Notified;
   onUpdated?(room: Room): Notified;
   onDeleted?(room: Room): Notified;
-  /** Called with stored events of one name that were removed, because there are newer ones or the room was deleted. Newest first. */
+  /** Called with stored events of one name that have left the history, because there are newer ones or the room was deleted. Newest first. */
   onEvicted?(room: Room, eventName: string, events: RoomEvent[]): Notified;
   /** Returns events that are older than the stored ones, newest first. Both numbers count from the newest of them. */
   loadOlder?(room: Room, eventName: string, start: number, end: number): Promise<readonly RoomEvent[]>;

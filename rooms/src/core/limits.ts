@@ -12,6 +12,10 @@ export const META_BYTES = 4 * 1024;
 export const CLIENT_EVENT_ID_LENGTH = 64;
 /** Events that a connection may send. */
 export const TRIGGER_RATE: RateLimit = { count: 600, windowMs: 10_000 };
+/** Requests of a Socket.IO connection other than events. */
+export const REQUEST_RATE: RateLimit = { count: 2000, windowMs: 10_000 };
+/** Requests of a Socket.IO connection that wait for earlier ones or for their commit. */
+export const WAITING_REQUESTS = 2000;
 /** History requests of a connection. */
 export const HISTORY_RATE: RateLimit = { count: 20, windowMs: 60_000 };
 /** Rooms that a person may create. */
@@ -36,7 +40,7 @@ export const PRESENCE_DELAY_MS = 250;
 export const NAMED_PEOPLE = 200;
 
 /** Time limits of hooks, in ms. */
-export const HOOK_MS = { beforeJoin: 2000, beforeEach: 200, others: 5000 } as const;
+export const HOOK_MS = { authenticate: 5000, beforeJoin: 2000, beforeEach: 200, others: 5000 } as const;
 
 /** Rooms that a connection can be in. */
 export const JOINED_ROOMS = 1000;

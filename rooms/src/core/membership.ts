@@ -16,6 +16,8 @@ export class Membership implements ReplaySink {
   readonly #untilSeq: number;
   /** Position at which it had everything that was published; null before. */
   liveSince: number | null = null;
+  /** Whether it has ended because missed events could not be read. */
+  hasFailed = false;
   #replay: Replay | null;
   #running: Promise<void> | null = null;
 
@@ -80,7 +82,8 @@ export class Membership implements ReplaySink {
     this.#replay = null;
     replaying.delete(this);
     this.#names = audience.add(this.#transport, this.#names);
-    this.liveSince = clock.position;
+    // A position of its own: a cursor from before the end of the replay must not cover the replayed events.
+    this.liveSince = ++clock.position;
     notify({ type: "synced", roomId, seq }, [this.#transport]);
   }
 
@@ -88,6 +91,7 @@ export class Membership implements ReplaySink {
     try {
       await replay.run(this.#untilSeq);
     } catch (error) {
+      this.hasFailed = true;
       this.#channel.onReplayFailure(this, error);
       notify({ type: "failed", roomId: this.#channel.roomId }, [this.#transport]);
     }

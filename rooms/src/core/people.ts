@@ -54,7 +54,9 @@ export class People {
       return;
     }
     this.#present.set(userId, { participant, connections: 1 });
-    if (!this.#left.delete(userId)) this.#joined.set(userId, participant);
+    // Opposite changes do not cancel out: a client that has joined between them has seen the first.
+    this.#left.delete(userId);
+    this.#joined.set(userId, participant);
     this.#announce();
   }
 
@@ -84,7 +86,8 @@ export class People {
     if (presence === undefined) return;
     this.#present.delete(userId);
     this.#leaving.delete(userId);
-    if (!this.#joined.delete(userId)) this.#left.set(userId, presence.participant);
+    this.#joined.delete(userId);
+    this.#left.set(userId, presence.participant);
     this.#announce();
   }
 

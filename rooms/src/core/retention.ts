@@ -17,6 +17,7 @@ export class Retention {
   readonly #rooms: () => Iterable<Room>;
   readonly #onError: ErrorHandler;
   readonly #timer: NodeJS.Timeout;
+  readonly #deletions = new Map<string, Promise<void>>();
 
   constructor(storage: RoomStorage, history: History, rooms: () => Iterable<Room>, onError: ErrorHandler) {
     this.#storage = storage;
@@ -31,9 +32,27 @@ export class Retention {
   }
 
   /** Deletes the log of a room that does not exist any longer. */
-  async forget({ channel }: Room): Promise<void> {
+  async forget(room: Room): Promise<void> {
+    const { logId } = room.channel;
+    const deleted = this.#delete(room, this.#deletions.get(logId));
+    const end = Promise.allSettled([deleted]).then(() => {
+      if (this.#deletions.get(logId) === end) this.#deletions.delete(logId);
+    });
+    this.#deletions.set(logId, end);
+    await deleted;
+  }
+
+  /** Returns the end of the deletion of a log, if one is in progress. */
+  deletionOf(logId: string): Promise<void> | undefined {
+    return this.#deletions.get(logId);
+  }
+
+  async #delete(room: Room, earlier: Promise<void> | undefined): Promise<void> {
+    const { channel } = room;
+    await earlier;
     await channel.pruning;
-    await channel.opened?.log.whenPersisted();
+    if (!channel.isClosed) await (await channel.open()).log.whenPersisted();
+    await this.#history.evictAll(room);
     channel.close();
     await this.#storage.delete(channel.logId);
   }
@@ -72,7 +91,6 @@ export class Retention {
     const { unpruned } = channel;
     const { until } = unpruned;
     const before = open.log.now() - keptMs;
-    const tellEvicted = await this.#history.evicted(room, false, before);
     const limits = Object.fromEntries(definition.events.map((event) => [event.name, storedEvents(event)]));
     const { [ANY_EVENT]: otherwise = 0, ...named } = limits;
     const removed = await this.#storage.prune({ logId: channel.logId, before, limits: named, otherwise });
@@ -80,6 +98,5 @@ export class Retention {
     const isDone = unpruned.until === until && performance.now() - until >= keptMs;
     unpruned.since = isDone ? null : performance.now();
     unpruned.bytes = 0;
-    tellEvicted();
   }
 }

@@ -3,6 +3,7 @@ import { Channel, type ChannelOptions } from "./channel.ts";
 import type { Client, RoomUser } from "./client.ts";
 import type { RoomDefinition } from "./definitions.ts";
 import { EventIntake } from "./event-intake.ts";
+import type { History } from "./history.ts";
 import type { HookRunner } from "./hook-runner.ts";
 import { People } from "./people.ts";
 import { RoomError } from "./room-error.ts";
@@ -11,9 +12,12 @@ import type { Notice, Participant } from "./wire.ts";
 /** Parts that all rooms share. */
 export interface RoomParts extends ChannelOptions {
   readonly hooks: HookRunner;
+  readonly stored: History;
 }
 
 const INBOX = "inbox:";
+/** Maximum length of the ID of an inbox. */
+const INBOX_LENGTH = 300;
 
 /** A room with the people in it. */
 export class Room {
@@ -29,7 +33,7 @@ export class Room {
   constructor(definition: RoomDefinition, logId: string, parts: RoomParts) {
     this.#definition = definition;
     this.channel = new Channel(definition.id, logId, parts);
-    this.intake = new EventIntake(this, parts.hooks);
+    this.intake = new EventIntake(this, parts);
   }
 
   get id(): string {
@@ -117,7 +121,7 @@ export class Room {
 
 /** Whether an ID is that of the room in which a user receives direct messages. */
 export function isInbox(roomId: string): boolean {
-  return roomId.startsWith(INBOX) && roomId.length > INBOX.length;
+  return roomId.startsWith(INBOX) && roomId.length > INBOX.length && roomId.length <= INBOX_LENGTH;
 }
 
 /** Returns the ID of the user to whom an inbox belongs. */

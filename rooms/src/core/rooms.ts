@@ -4,12 +4,13 @@ import { notify } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
 import { Client, type RoomUser } from "./client.ts";
 import { type Received, readCursor } from "./cursor.ts";
-import { ANY_EVENT, checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
+import { checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
 import type { Triggered } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import { History, type HistoryQuery } from "./history.ts";
 import { type ErrorHandler, HookRunner } from "./hook-runner.ts";
 import type { RoomHooks } from "./hooks.ts";
+import { Inboxes } from "./inboxes.ts";
 import { CREATION_RATE } from "./limits.ts";
 import { RateWindow } from "./rate-window.ts";
 import { Retention } from "./retention.ts";
@@ -52,9 +53,6 @@ export interface RoomChange {
   readonly room: Room;
 }
 
-/** Events that are stored in an inbox. */
-const INBOX_EVENTS = { name: ANY_EVENT, history: { enabled: true, limit: 100 } };
-
 /** The rooms of an application or a tenant, and the clients that use them. */
 export class Rooms {
   /** For the core. */
@@ -67,7 +65,7 @@ export class Rooms {
   readonly #definitions: DefinitionStore | undefined;
   readonly #retention: Retention;
   readonly #rooms = new Map<string, Room>();
-  readonly #inboxes = new Map<string, Room>();
+  readonly #inboxes = new Inboxes((definition) => this.#newRoom(definition, this.#logIdOf(definition.id)));
   readonly #clients = new Set<Client>();
   readonly #clientsOf = new Topics<Client>();
   readonly #watchers = new Set<(change: RoomChange) => void>();
@@ -101,7 +99,7 @@ export class Rooms {
     }
     known.change(definition);
     for (const client of known.clients) {
-      if (this.#sees(client.user, known)) continue;
+      if (this.#isVisible(client.user, known)) continue;
       notify({ type: "deleted", roomId: id }, [client.transport]);
       client.leave(id);
     }
@@ -119,24 +117,23 @@ export class Rooms {
     for (const client of room.clients) client.remove(roomId, false);
     room.end();
     this.#rooms.delete(roomId);
-    const tellEvicted = await this.stored.evicted(room, true, 0);
     await this.#retention.forget(room);
-    tellEvicted();
     this.hooks.notify("onDeleted", room);
   }
 
   /** Returns a room or inbox. */
   get(roomId: string): Room | undefined {
-    const room = this.#rooms.get(roomId) ?? this.#inboxes.get(roomId);
-    if (room !== undefined || !isInbox(roomId)) return room;
-    const inbox = this.#newRoom({ id: roomId, name: "Inbox", events: [INBOX_EVENTS] }, this.#logIdOf(roomId));
-    this.#inboxes.set(roomId, inbox);
-    return inbox;
+    return this.#rooms.get(roomId) ?? (isInbox(roomId) ? this.#inboxes.get(roomId) : undefined);
   }
 
   /** Returns the rooms that a user may see; all without a user. */
   list(user?: RoomUser): Room[] {
-    return [...this.#rooms.values()].filter((room) => user === undefined || this.#sees(user, room));
+    return [...this.#rooms.values()].filter((room) => user === undefined || this.#isVisible(user, room));
+  }
+
+  /** Whether a user may know that a room exists. */
+  sees(user: RoomUser, room: Room): boolean {
+    return this.#permits(user, "read") && this.#isVisible(user, room);
   }
 
   /**
@@ -215,12 +212,17 @@ export class Rooms {
     return () => void this.#watchers.delete(watcher);
   }
 
-  /** Adds a connection. Call its `close` when it ends. */
-  connect(transport: Transport, user: RoomUser): Client {
+  /**
+   * Adds a connection. Call its `close` when it ends.
+   *
+   * @param greet called before the application learns of the client
+   */
+  connect(transport: Transport, user: RoomUser, greet?: (client: Client) => void): Client {
     const client = new Client(this, transport, user);
     this.#clients.add(client);
     this.#clientsOf.add(user.id, client);
-    this.hooks.notify("onConnected", client);
+    greet?.(client);
+    if (this.#clients.has(client)) this.hooks.notify("onConnected", client);
     return client;
   }
 
@@ -243,14 +245,15 @@ export class Rooms {
   /** Removes a connection that has ended. For the core. */
   disconnect(client: Client): void {
     if (!this.#clients.delete(client)) return;
-    this.#clientsOf.remove(client.user.id, client);
+    // First, so that the application can still find the rooms of the user.
     this.hooks.notify("onDisconnected", client);
+    this.#clientsOf.remove(client.user.id, client);
   }
 
   /** Finds a room. For the core. @param user null for the server @throws RoomError ROOM_NOT_FOUND if there is none that the user may see */
   find(roomId: string, user: RoomUser | null): Room {
     const room = this.get(roomId);
-    if (room === undefined || (user !== null && !room.isInbox && !this.#sees(user, room))) throw roomNotFound(roomId);
+    if (room === undefined || (user !== null && !room.isInbox && !this.#isVisible(user, room))) throw roomNotFound(roomId);
     return room;
   }
 
@@ -276,7 +279,7 @@ export class Rooms {
     return this.#options.permits?.(user, action) ?? action !== "manage";
   }
 
-  #sees(user: RoomUser, room: Room): boolean {
+  #isVisible(user: RoomUser, room: Room): boolean {
     return room.admits(user) || this.#permits(user, "manage");
   }
 
@@ -291,7 +294,8 @@ export class Rooms {
   #newRoom(definition: RoomDefinition, logId: string): Room {
     const { storage } = this.#options;
     const { clock, hooks } = this;
-    return new Room(definition, logId, { storage, clock, hooks, onError: this.#onError });
+    const parts = { storage, clock, hooks, stored: this.stored, onError: this.#onError };
+    return new Room(definition, logId, { ...parts, deletion: this.#retention.deletionOf(logId) });
   }
 
   #tell(change: RoomChange): void {
@@ -308,7 +312,7 @@ export class Rooms {
 
   *#all(): Generator<Room> {
     yield* this.#rooms.values();
-    yield* this.#inboxes.values();
+    yield* this.#inboxes.all();
   }
 
   *#openLogs(): Generator<OpenLog> {

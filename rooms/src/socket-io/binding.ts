@@ -1,0 +1,164 @@
+import { randomBytes } from "node:crypto";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { Duplex } from "node:stream";
+import { type DisconnectReason, Server, type Socket } from "socket.io";
+import { NO_CURSOR } from "../core/cursor.ts";
+import { HOOK_MS } from "../core/limits.ts";
+import { withTimeLimit } from "../core/time-limit.ts";
+import { EXTENSIONS } from "../protocol.ts";
+import { type Arrival, Connection } from "./connection.ts";
+import { ConnectionRejected, type SocketIoHost } from "./host.ts";
+import { RoomAnnouncer } from "./room-announcer.ts";
+import { Sessions } from "./sessions.ts";
+
+export type { Connection } from "./connection.ts";
+export { type Admission, ConnectionRejected, type SocketIoHost } from "./host.ts";
+
+/** Time within which a client has to be authenticated, in ms. */
+const CONNECT_MS = 10_000;
+/** Maximum size of a message or a polling request, in bytes. A larger one ends the connection. */
+const MESSAGE_BYTES = 1_000_000;
+/** Maximum length of a cursor. */
+const CURSOR_LENGTH = 2048;
+/** Reasons of an end on purpose, after which nothing is resumed. */
+const DELIBERATE = new Set<DisconnectReason>(["client namespace disconnect", "server namespace disconnect"]);
+const NO_HANDSHAKE = Object.freeze({ headers: {}, query: {}, auth: {} });
+
+type EngineRequest = Parameters<Server["engine"]["handleUpgrade"]>[0];
+
+/** Serves rooms by Socket.IO, with the `dialogue:*` events. The host passes it the requests for which `isSocketIoPath` holds. */
+export class SocketIoBinding {
+  readonly io: Server;
+  readonly #host: SocketIoHost;
+  readonly #sessions = new Sessions();
+  readonly #announcer = new RoomAnnouncer();
+  readonly #arrivals = new WeakMap<Socket, Arrival>();
+  /** Connections of Engine.IO whose client is being authenticated, or was rejected. */
+  readonly #attempts = new WeakSet<object>();
+  /** Whether the application has namespaces of its own, which may use a connection after the rooms have left it. */
+  #isShared = false;
+  #isClosed = false;
+
+  constructor(host: SocketIoHost) {
+    this.#host = host;
+    // Socket.IO takes over the requests and upgrades of the server that it is attached to, so it gets one that never listens.
+    this.io = new Server(createServer(), {
+      serveClient: false,
+      connectTimeout: CONNECT_MS,
+      maxHttpBufferSize: MESSAGE_BYTES,
+      ...(host.cors !== undefined && { cors: host.cors }),
+    });
+    this.io.on("new_namespace", () => {
+      this.#isShared = true;
+    });
+    this.io.use((socket, next) => void this.#authenticate(socket).then(() => next(), next));
+
+    // All sockets share these listeners, to save memory.
+    const connections = new WeakMap<Socket, Connection>();
+    const end = (connection: Connection, reason: DisconnectReason) => this.#end(connection, reason);
+    function onEvent(this: Socket, event: unknown, ...args: unknown[]): void {
+      connections.get(this)?.receive(event, args);
+    }
+    function onDisconnect(this: Socket, reason: DisconnectReason): void {
+      const connection = connections.get(this);
+      connections.delete(this);
+      if (connection !== undefined) end(connection, reason);
+    }
+    this.io.on("connection", (socket) => {
+      const arrival = this.#arrivals.get(socket) as Arrival;
+      const connection = new Connection(socket, arrival, host);
+      connections.set(socket, connection);
+      socket.onAny(onEvent).on("disconnect", onDisconnect);
+      this.#open(connection, arrival);
+    });
+  }
+
+  /** Number of connections, including those that are not authenticated yet. */
+  get connectionCount(): number {
+    return this.io.engine.clientsCount;
+  }
+
+  /** Handles a request of a polling client. Its body must be unread. */
+  handleRequest(request: IncomingMessage, response: ServerResponse): void {
+    if (this.#isClosed) response.writeHead(503, { connection: "close" }).end();
+    else this.io.engine.handleRequest(request as EngineRequest, response);
+  }
+
+  handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    if (this.#isClosed) socket.destroy();
+    else this.io.engine.handleUpgrade(request as EngineRequest, socket, head);
+  }
+
+  /** Ends all connections, and accepts no more. Clients try to reconnect. */
+  async close(): Promise<void> {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    const connections = [...this.#sessions.connections()];
+    await this.io.close();
+    // Clients that do not read would delay the end of the process.
+    for (const connection of connections) connection.drop();
+    this.#sessions.clear();
+  }
+
+  /** @throws ConnectionRejected */
+  async #authenticate(socket: Socket): Promise<void> {
+    if (this.#attempts.has(socket.conn)) throw new ConnectionRejected("UNAUTHENTICATED", "Authenticate on a new connection.");
+    this.#attempts.add(socket.conn);
+    const { auth, query } = socket.handshake;
+    // The client library adds these when it reconnects. They are not the application's.
+    const { pid, offset, ...credentials } = auth;
+    socket.handshake.auth = credentials;
+    const earlierId = typeof pid === "string" ? pid : "";
+    try {
+      const admitting = this.#host.authenticate(socket, this.#sessions.ownerOf(earlierId)?.user);
+      const admission = await withTimeLimit(admitting, HOOK_MS.authenticate);
+      const owner = this.#sessions.ownerOf(earlierId);
+      const recovered = owner?.rooms === admission.rooms && owner.user.id === admission.user.id;
+      const sessionId = recovered ? earlierId : randomBytes(18).toString("base64url");
+      // Socket.IO sends `pid` to the client. Its own recovery would choose it before the user is known, and store every packet.
+      Object.assign(socket, { pid: sessionId, recovered });
+      const cursor = typeof offset === "string" && offset.length <= CURSOR_LENGTH ? offset : NO_CURSOR;
+      this.#arrivals.set(socket, { admission, sessionId, isExtended: query[EXTENSIONS] !== undefined, cursor });
+    } catch (error) {
+      if (this.#isShared) this.#attempts.delete(socket.conn);
+      if (error instanceof ConnectionRejected) throw error;
+      this.#host.onError(error, "authenticate");
+      throw new ConnectionRejected("UNAUTHENTICATED", "Authentication failed");
+    }
+  }
+
+  #open(connection: Connection, { sessionId, cursor }: Arrival): void {
+    const { socket, admission } = connection;
+    this.#arrivals.delete(socket);
+    this.#attempts.delete(socket.conn);
+    const suspended = this.#sessions.take(sessionId);
+    this.#sessions.add(connection);
+    this.#announcer.add(connection);
+    // The greeting precedes whatever the application sends when it learns of the client.
+    admission.rooms.connect(connection, admission.user, (client) => {
+      connection.open(client, suspended, cursor);
+      this.#call("onOpen", connection);
+    });
+    if (this.#host.keepsHandshake) return;
+    Object.assign(socket, { handshake: NO_HANDSHAKE });
+    Object.assign(socket.conn, { request: null });
+  }
+
+  #end(connection: Connection, reason: DisconnectReason): void {
+    const isLost = !DELIBERATE.has(reason);
+    this.#announcer.remove(connection);
+    const suspended = connection.client.close({ isLost });
+    this.#sessions.end(connection, isLost ? suspended : null);
+    this.#call("onClose", connection);
+    if (reason === "client namespace disconnect" && !this.#isShared) connection.socket.conn.close();
+  }
+
+  #call(name: "onOpen" | "onClose", connection: Connection): void {
+    try {
+      connection.admission[name]?.(connection);
+    } catch (error) {
+      this.#host.onError(error, name);
+      connection.close({ code: "INTERNAL", message: "The connection has failed on the server." });
+    }
+  }
+}

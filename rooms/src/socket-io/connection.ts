@@ -1,0 +1,228 @@
+import type { Socket } from "socket.io";
+import type { Client, Joined, SuspendedClient } from "../core/client.ts";
+import { NO_CURSOR } from "../core/cursor.ts";
+import { NAMED_PEOPLE, REQUEST_RATE, WAITING_REQUESTS } from "../core/limits.ts";
+import { RateWindow } from "../core/rate-window.ts";
+import { RoomError } from "../core/room-error.ts";
+import type { Rooms } from "../core/rooms.ts";
+import type { Transport, Wire } from "../core/wire.ts";
+import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
+import { CatchUp } from "./catch-up.ts";
+import { type Admission, failureOf, type SocketIoHost } from "./host.ts";
+import { Outlet } from "./outlet.ts";
+import { EXTENDED_WIRE, messageOf, numberedMessageOf, PLAIN_WIRE } from "./packets.ts";
+import { RequestQueue } from "./request-queue.ts";
+import { isPayload, MalformedRequest, type Payload, REQUESTS, type RequestKind } from "./requests.ts";
+
+const PREFIX = "dialogue:";
+const SEND_BUFFER_BYTES = 8 * 1024 * 1024;
+/** Time that a client has to read the reason for which its connection is closed, in ms. */
+const CLOSE_MS = 2000;
+
+type Acknowledge = (acknowledgement: Acknowledgement) => void;
+
+/** An authenticated client that is about to connect. */
+export interface Arrival {
+  readonly admission: Admission;
+  /** Secret with which the client resumes the connection. */
+  readonly sessionId: string;
+  /** Whether the client has asked for extensions. */
+  readonly isExtended: boolean;
+  /** Cursor of the last event that the client has received. */
+  readonly cursor: string;
+}
+
+/** A Socket.IO client of rooms. */
+export class Connection implements Transport {
+  readonly socket: Socket;
+  readonly sessionId: string;
+  readonly wire: Wire;
+  readonly admission: Admission;
+  /** Available after `open`. */
+  client!: Client;
+  readonly #host: SocketIoHost;
+  readonly #outlet: Outlet;
+  readonly #queue = new RequestQueue();
+  #requests: RateWindow | null = null;
+  /** Frames since the last flush. There is mostly one buffer, which needs no array. */
+  #outbox: Buffer | Buffer[] | null = null;
+  #catchUp: CatchUp | null = null;
+
+  constructor(socket: Socket, { admission, sessionId, isExtended }: Arrival, host: SocketIoHost) {
+    this.socket = socket;
+    this.sessionId = sessionId;
+    this.wire = isExtended ? EXTENDED_WIRE : PLAIN_WIRE;
+    this.admission = admission;
+    this.#host = host;
+    this.#outlet = Outlet.of(socket.conn, host.sendBufferBytes ?? SEND_BUFFER_BYTES);
+  }
+
+  get rooms(): Rooms {
+    return this.admission.rooms;
+  }
+
+  /** Ends it for good: the client leaves its rooms and does not reconnect. @param reason sent as `dialogue:error` */
+  close(reason?: Failure): void {
+    if (!this.socket.connected) return;
+    if (reason !== undefined) this.socket.emit("dialogue:error", reason);
+    this.socket.disconnect(true);
+    setTimeout(() => this.#outlet.cut(), CLOSE_MS).unref();
+  }
+
+  /** Ends it as if it were lost: the client reconnects, is authenticated again, and resumes its rooms. */
+  drop(): void {
+    this.#outlet.cut();
+  }
+
+  /** Greets the client. For the binding. @param suspended rooms of the connection that it resumes */
+  open(client: Client, suspended: SuspendedClient | undefined, cursor: string): void {
+    this.client = client;
+    const connected = { clientId: client.id, userId: client.user.id };
+    // When a Socket.IO client reconnects, it returns the last string that it has received as a last argument.
+    if (suspended === undefined) this.socket.emit("dialogue:connected", connected, NO_CURSOR);
+    else this.socket.emit("dialogue:connected", connected);
+    if (suspended !== undefined && this.wire === PLAIN_WIRE) this.#resume(suspended, cursor);
+  }
+
+  /** Handles an event of the client. Events of the application's own are ignored. For the binding. */
+  receive(event: unknown, args: readonly unknown[]): void {
+    const name = typeof event === "string" && event.startsWith(PREFIX) ? event.slice(PREFIX.length) : null;
+    if (name === null) return;
+    const last = args.at(-1);
+    const acknowledge = typeof last === "function" ? (last as Acknowledge) : null;
+    const kind = Object.hasOwn(REQUESTS, name) ? REQUESTS[name] : undefined;
+    if (kind === undefined) {
+      acknowledge?.({ ok: false, code: "INVALID_REQUEST", message: "There is no request with this name." });
+      return;
+    }
+    const payload = isPayload(args[0]) ? args[0] : {};
+    try {
+      this.#admit(kind);
+    } catch (error) {
+      this.#reject(error, name, kind, acknowledge);
+      return;
+    }
+    const roomId = kind.room === undefined ? null : payload[kind.room];
+    const lane = roomId === null || typeof roomId === "string" ? roomId : "";
+    this.#queue.add(lane, kind.ordering, () => this.#handle(name, kind, payload, acknowledge));
+  }
+
+  /** Sends the reply to entering a room, and then its events. @param reply sends the acknowledgement, if the client has asked to enter */
+  welcome(joined: Joined, reply?: (fields: object) => void): void {
+    const { room, seq, epoch, resume, history } = joined;
+    const fields: JoinReply = { seq, epoch, resume };
+    if (this.wire === EXTENDED_WIRE) {
+      const extended: ExtendedJoinReply = {
+        ...fields,
+        roomId: room.id,
+        roomName: room.definition.name,
+        events: joined.events,
+        size: room.size,
+        ...(room.size <= NAMED_PEOPLE && { participants: joined.participants }),
+        ...(history !== null && { history: history.map(numberedMessageOf) }),
+      };
+      if (reply === undefined) this.socket.emit("dialogue:joined", extended);
+      else reply(extended);
+    } else {
+      this.#emitJoined(joined);
+      reply?.(fields);
+    }
+    // A client that sends a cursor reads those of the events.
+    void (resume === "live" ? this.#start([joined]) : joined.start());
+  }
+
+  /** Leaves a room. @param options `isRequested` by the client */
+  leave(roomId: string, { isRequested = false } = {}): void {
+    if (!this.client.isIn(roomId)) return;
+    if (isRequested) this.emitReply("dialogue:left", { roomId });
+    else this.socket.emit("dialogue:left", { roomId });
+    this.client.leave(roomId);
+  }
+
+  /** Sends an event that answers a request, unless the client reads acknowledgements only. */
+  emitReply(event: string, payload: object): void {
+    if (this.wire === PLAIN_WIRE) this.socket.emit(event, payload);
+  }
+
+  write(bytes: Buffer): void {
+    const frames = this.#catchUp === null ? bytes : this.#catchUp.rewrite(bytes);
+    const outbox = this.#outbox;
+    if (outbox === null) this.#outbox = frames;
+    else if (Array.isArray(outbox)) outbox.push(frames);
+    else this.#outbox = [outbox, frames];
+  }
+
+  flush(): void {
+    const outbox = this.#outbox;
+    this.#outbox = null;
+    if (outbox !== null) this.#outlet.send(Array.isArray(outbox) ? Buffer.concat(outbox) : outbox);
+  }
+
+  drained(): Promise<void> {
+    return this.#outlet.drained();
+  }
+
+  /** @throws RoomError RATE_LIMITED */
+  #admit({ ordering }: RequestKind): void {
+    if (this.#queue.size >= WAITING_REQUESTS) {
+      throw new RoomError("RATE_LIMITED", `${WAITING_REQUESTS} requests of the connection wait. Wait for their replies.`, 1000);
+    }
+    // The room counts events.
+    if (ordering === "pipelined") return;
+    this.#requests ??= new RateWindow(REQUEST_RATE);
+    this.#requests.admit("requests");
+  }
+
+  async #handle(name: string, kind: RequestKind, payload: Payload, acknowledge: Acknowledge | null): Promise<void> {
+    try {
+      this.admission.onRequest?.(name);
+      await kind.handle(this, payload, (fields) => acknowledge?.({ ok: true, ...fields }));
+    } catch (error) {
+      this.#reject(error, name, kind, acknowledge);
+    }
+  }
+
+  #reject(error: unknown, name: string, { unreported }: RequestKind, acknowledge: Acknowledge | null): void {
+    const failure = failureOf(error, name, this.#host);
+    if (acknowledge !== null) acknowledge({ ok: false, ...failure });
+    else if (unreported !== "all" && !(unreported === "malformed" && error instanceof MalformedRequest)) {
+      this.socket.emit("dialogue:error", { code: failure.code, message: failure.message });
+    }
+  }
+
+  #emitJoined({ room, history }: Joined): void {
+    this.socket.emit("dialogue:joined", { roomId: room.id, roomName: room.definition.name });
+    if (history?.length) this.socket.emit("dialogue:history", { roomId: room.id, events: history.map(messageOf) });
+  }
+
+  /** Enters the rooms of an earlier connection. Requests for them wait until then. */
+  #resume(suspended: SuspendedClient, cursor: string): void {
+    const entered = this.client.resume(suspended, cursor).then(
+      (joined) => {
+        for (const each of joined) if (each.resume === "live") this.#emitJoined(each);
+        for (const roomId of suspended.roomIds) if (!this.client.isIn(roomId)) this.#emitLost(roomId);
+        void this.#start(joined);
+      },
+      (error: unknown) => {
+        this.#host.onError(error, "resume");
+        this.close({ code: "INTERNAL", message: "The rooms of the connection could not be resumed." });
+      },
+    );
+    for (const roomId of suspended.roomIds) this.#queue.add(roomId, "exclusive", () => entered);
+  }
+
+  #emitLost(roomId: string): void {
+    const room = this.rooms.get(roomId);
+    const exists = room !== undefined && this.rooms.sees(this.client.user, room);
+    this.socket.emit(exists ? "dialogue:left" : "dialogue:roomDeleted", { roomId });
+  }
+
+  /** Starts the events of rooms, one room after the other, so that their replays do not fill the send buffer together. */
+  async #start(joined: readonly Joined[]): Promise<void> {
+    if (this.wire === PLAIN_WIRE && this.client.rooms().length > 1) this.#catchUp ??= new CatchUp(this.rooms.clock.position);
+    const catchUp = this.#catchUp;
+    if (catchUp !== null) catchUp.replays++;
+    for (const { start } of joined) await start();
+    if (catchUp !== null && --catchUp.replays === 0) this.#catchUp = null;
+  }
+}
