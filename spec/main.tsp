@@ -41,6 +41,7 @@ import "./rest/session-queue.tsp";
 import "./rest/session-settings.tsp";
 import "./rest/session-files.tsp";
 import "./rest/files.tsp";
+import "./rest/uploads.tsp";
 import "./rest/agents.tsp";
 import "./rest/me.tsp";
 import "./rest/notifications.tsp";

@@ -47,7 +47,15 @@ export const LIMITS = {
   /** Maximum size of a file whose content can be read. Encoded as base64, such a file still fits into `sendBufferBytes`. In bytes. */
   fileBytes: 4194304,
   /** Maximum size of an uploaded file. In bytes. */
-  uploadBytes: 104857600,
+  uploadBytes: 1073741824,
+  /** Maximum total size of the files in one form. In bytes. */
+  uploadFormBytes: 2147483648,
+  /** Maximum size of a resumable upload that is the archive of an import. In bytes. */
+  importUploadBytes: 53687091200,
+  /** Time after its last data at which an unfinished resumable upload is discarded. In ms. */
+  resumableUploadTime: 86400000,
+  /** Time for which a deleted file can be restored. In ms. */
+  deletedFileTime: 604800000,
   /** Maximum number of files in an upload. In files. */
   uploadedFiles: 20,
   /** Time after its upload at which a file that no prompt has used is deleted. Checked once a day. In ms. */

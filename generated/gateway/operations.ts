@@ -1,6 +1,6 @@
 // Generated from spec/rest/*.tsp by `npm run generate`. Do not edit.
 
-import type { ByteStream, ReceivedFile } from "../runtime/operation-types.ts";
+import type { ByteStream, ReceivedBytes, ReceivedFile } from "../runtime/operation-types.ts";
 import type { WithDefaults } from "../runtime/handler-types.ts";
 
 import type {
@@ -44,7 +44,9 @@ import type {
   FileContents,
   FileId,
   FileIterationPage,
+  FileLink,
   FilePage,
+  FileUsage,
   FileVersion,
   Fork,
   GithubBranchPage,
@@ -89,6 +91,7 @@ import type {
   NewAutomation,
   NewCredential,
   NewDevice,
+  NewFileLink,
   NewGithubComment,
   NewGithubIssue,
   NewGithubPullRequest,
@@ -120,6 +123,8 @@ import type {
   RecordedRunPage,
   RepositoryName,
   RepositoryOwner,
+  ResumableUpload,
+  ResumableUploadPage,
   RetriedJobs,
   Rewind,
   RoleDefinition,
@@ -541,9 +546,15 @@ export interface FilesListInput {
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   cursor?: Cursor;
+  /** List the deleted files that the caller can restore instead. */
+  deleted: boolean;
 }
 
 export type FilesListResult = { status: 200; body: UploadedFilePage };
+
+export type FilesUsageInput = Record<string, never>;
+
+export type FilesUsageResult = { status: 200; body: FileUsage };
 
 export interface FilesCreateInput {
   /**
@@ -552,6 +563,8 @@ export interface FilesCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /** Keep the files until somebody deletes them, even if no prompt uses them. */
+  keep: boolean;
   /** The files of the form. */
   body: readonly ReceivedFile[];
 }
@@ -570,9 +583,23 @@ export interface FilesDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /** Remove the file at once and free its quota, also if it is deleted already. It cannot be restored. */
+  permanent: boolean;
 }
 
 export type FilesDeleteResult = { status: 204 };
+
+export interface FilesRestoreInput {
+  fileId: FileId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type FilesRestoreResult = { status: 200; body: UploadedFile; headers: { etag: string } };
 
 export interface FilesContentInput {
   fileId: FileId;
@@ -586,6 +613,84 @@ export interface FilesContentInput {
 }
 
 export type FilesContentResult = { status: 200; contentType: string; body: ByteStream; headers: { etag: string; "content-disposition": string; "accept-ranges": string; "content-length": string } } | { status: 206; contentType: string; body: ByteStream; headers: { etag: string; "content-disposition": string; "accept-ranges": string; "content-range": string; "content-length": string } } | { status: 304; headers: { etag: string } };
+
+export interface FilesSignInput {
+  fileId: FileId;
+  body: WithDefaults<NewFileLink, "expiresInSeconds">;
+}
+
+export type FilesSignResult = { status: 200; body: FileLink };
+
+export interface FileLinksContentInput {
+  /** Signed part of the link. */
+  token: string;
+  /**
+   * Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
+   * `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
+   */
+  range?: string;
+  /** Ignore `Range` unless the file has this `ETag`. */
+  ifRange?: string;
+}
+
+export type FileLinksContentResult = { status: 200; contentType: string; body: ByteStream; headers: { etag: string; "content-disposition": string; "accept-ranges": string; "content-length": string } } | { status: 206; contentType: string; body: ByteStream; headers: { etag: string; "content-disposition": string; "accept-ranges": string; "content-range": string; "content-length": string } } | { status: 304; headers: { etag: string } };
+
+export interface UploadsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type UploadsListResult = { status: 200; body: ResumableUploadPage };
+
+export interface UploadsCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  tusResumable?: string;
+  /** Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import. */
+  uploadLength: Count;
+  /**
+   * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
+   * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
+   * no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+   */
+  uploadMetadata?: string;
+}
+
+export type UploadsCreateResult = { status: 201; body: ResumableUpload; headers: { location: string; "upload-offset": string; "upload-expires": string } };
+
+export interface UploadsReadInput {
+  uploadId: FileId;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  tusResumable?: string;
+}
+
+export type UploadsReadResult = { status: 200; body: ResumableUpload; headers: { "upload-offset": string; "upload-expires": string; "upload-length": string } };
+
+export interface UploadsAppendInput {
+  uploadId: FileId;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  tusResumable?: string;
+  /** Position of the first byte of the body. Fails with `CONFLICT` unless it is the offset of the upload. */
+  uploadOffset: Count;
+  body: ReceivedBytes;
+}
+
+export type UploadsAppendResult = { status: 204; headers: { "upload-offset": string; "upload-expires": string } };
+
+export interface UploadsDeleteInput {
+  uploadId: FileId;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  tusResumable?: string;
+}
+
+export type UploadsDeleteResult = { status: 204 };
 
 export interface AgentsListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -1810,10 +1915,14 @@ export interface FilesOperations<Call> {
   /** Lists the tenant's uploaded files, newest first. */
   readonly list: (input: FilesListInput, call: Call) => Promise<FilesListResult>;
 
+  /** Returns the tenant's quota for files, and how much of it is used. */
+  readonly usage: (input: FilesUsageInput, call: Call) => Promise<FilesUsageResult>;
+
   /**
    * Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
-   * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`. If the
-   * request fails or is cut off, nothing is stored. A file that no prompt has used is deleted `unusedUploadTime` after its upload.
+   * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
+   * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
+   * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
    */
   readonly create: (input: FilesCreateInput, call: Call) => Promise<FilesCreateResult>;
 
@@ -1821,13 +1930,57 @@ export interface FilesOperations<Call> {
   readonly read: (input: FilesReadInput, call: Call) => Promise<FilesReadResult>;
 
   /**
-   * Deletes an uploaded file. Deleting a file of another user requires `file:manage`. Sessions keep their own copies of the files that
-   * were sent with their prompts, also in queued turns.
+   * Deletes an uploaded file. It can be restored for `deletedFileTime`, and counts against the quota until then. Deleting a file of
+   * another user requires `file:manage`. Sessions keep their own copies of the files that were sent with their prompts, also in queued
+   * turns.
    */
   readonly delete: (input: FilesDeleteInput, call: Call) => Promise<FilesDeleteResult>;
 
+  /**
+   * Restores a deleted file. It then stays until somebody deletes it again. Restoring a file of another user requires `file:manage`. A
+   * file that is not deleted stays unchanged.
+   */
+  readonly restore: (input: FilesRestoreInput, call: Call) => Promise<FilesRestoreResult>;
+
   /** Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it. */
   readonly content: (input: FilesContentInput, call: Call) => Promise<FilesContentResult>;
+
+  /**
+   * Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
+   * deleted, and when the caller may no longer read the file.
+   */
+  readonly sign: (input: FilesSignInput, call: Call) => Promise<FilesSignResult>;
+}
+
+export interface FileLinksOperations<Call> {
+  /**
+   * Downloads a file by a signed link. Fails with `FORBIDDEN` if the link is invalid or has expired, or if its signer may no longer read
+   * the file.
+   */
+  readonly content: (input: FileLinksContentInput, call: Call) => Promise<FileLinksContentResult>;
+}
+
+export interface UploadsOperations<Call> {
+  /** Lists the caller's unfinished uploads, newest first. */
+  readonly list: (input: UploadsListInput, call: Call) => Promise<UploadsListResult>;
+
+  /**
+   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+   * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
+   */
+  readonly create: (input: UploadsCreateInput, call: Call) => Promise<UploadsCreateResult>;
+
+  /** Returns the progress of an upload. Clients of the tus protocol send `HEAD`. */
+  readonly read: (input: UploadsReadInput, call: Call) => Promise<UploadsReadResult>;
+
+  /**
+   * Appends bytes to an upload. With the last byte the file exists, under the ID of the upload. The bytes of a request that is cut off
+   * are kept: read the offset, and continue there. A new request ends an earlier one that is still being received.
+   */
+  readonly append: (input: UploadsAppendInput, call: Call) => Promise<UploadsAppendResult>;
+
+  /** Discards an upload, and frees its quota. The file of a finished upload stays. */
+  readonly delete: (input: UploadsDeleteInput, call: Call) => Promise<UploadsDeleteResult>;
 }
 
 export interface AgentsOperations<Call> {
@@ -2315,6 +2468,8 @@ export interface Operations<Call> {
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
   readonly files: FilesOperations<Call>;
+  readonly fileLinks: FileLinksOperations<Call>;
+  readonly uploads: UploadsOperations<Call>;
   readonly agents: AgentsOperations<Call>;
   readonly me: MeOperations<Call>;
   readonly notifications: NotificationsOperations<Call>;

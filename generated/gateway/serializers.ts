@@ -70,9 +70,11 @@ import type {
   FileHistory,
   FileIteration,
   FileIterationPage,
+  FileLink,
   FileList,
   FilePage,
   FileRestored,
+  FileUsage,
   FileVersion,
   FilesSkipped,
   GithubBranch,
@@ -143,6 +145,8 @@ import type {
   RecordedRunPage,
   RecordedStep,
   RepositoryReference,
+  ResumableUpload,
+  ResumableUploadPage,
   RetriedJobs,
   RoleDefinition,
   RoleDefinitionPage,
@@ -487,12 +491,36 @@ export function serializeUploadedFilePage(value: UploadedFilePage): string {
   return "{\"items\":" + `[${value.items.map(serializeUploadedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
+export function serializeFileUsage(value: FileUsage): string {
+  return "{\"quotaBytes\":" + jsonNumber(value.quotaBytes) + ",\"usedBytes\":" + jsonNumber(value.usedBytes) + ",\"deletedBytes\":" + jsonNumber(value.deletedBytes) + ",\"reservedBytes\":" + jsonNumber(value.reservedBytes) + ",\"files\":" + jsonNumber(value.files) + "}";
+}
+
 export function serializeUpload(value: Upload): string {
-  return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"mimeType\":" + JSON.stringify(value.mimeType) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"items\":" + `[${value.items.map(serializeUploadedFile).join(",")}]` + "}";
+  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"mimeType\":" + JSON.stringify(value.mimeType) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"items\":" + `[${value.items.map(serializeUploadedFile).join(",")}]`;
+  if (value.expiresAt !== undefined) json += ",\"expiresAt\":\"" + value.expiresAt + "\"";
+  if (value.deletedAt !== undefined) json += ",\"deletedAt\":\"" + value.deletedAt + "\"";
+  return json + "}";
 }
 
 export function serializeUploadedFile(value: UploadedFile): string {
-  return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"mimeType\":" + JSON.stringify(value.mimeType) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"}";
+  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"mimeType\":" + JSON.stringify(value.mimeType) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"";
+  if (value.expiresAt !== undefined) json += ",\"expiresAt\":\"" + value.expiresAt + "\"";
+  if (value.deletedAt !== undefined) json += ",\"deletedAt\":\"" + value.deletedAt + "\"";
+  return json + "}";
+}
+
+export function serializeFileLink(value: FileLink): string {
+  return "{\"url\":" + JSON.stringify(value.url) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
+}
+
+export function serializeResumableUploadPage(value: ResumableUploadPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeResumableUpload).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeResumableUpload(value: ResumableUpload): string {
+  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"size\":" + jsonNumber(value.size) + ",\"offset\":" + jsonNumber(value.offset) + ",\"createdAt\":\"" + value.createdAt + "\",\"expiresAt\":\"" + value.expiresAt + "\"";
+  if (value.fingerprint !== undefined) json += ",\"fingerprint\":" + JSON.stringify(value.fingerprint);
+  return json + "}";
 }
 
 export function serializeAgentPage(value: AgentPage): string {

@@ -1451,7 +1451,7 @@ export interface Error {
  * Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number
  * and `error.data.code` the name. Several names may share a number.
  */
-export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "INTERNAL";
+export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "INTERNAL";
 
 /** An invalid field of a message or request. */
 export interface ErrorDetail {
@@ -1635,6 +1635,14 @@ export interface FileIterationPage {
   nextCursor: Cursor | null;
 }
 
+/** A link by which anybody can download a file without a token. */
+export interface FileLink {
+  /** URL of the content. Treat it as a secret. */
+  url: string;
+  /** Time at which the link stops working. */
+  expiresAt: Instant;
+}
+
 /** Reply to `list_files`. */
 export interface FileList {
   type: "file_list";
@@ -1675,6 +1683,20 @@ export interface FileRestored {
   baseline?: FileBaseline;
   /** User who restored the file. */
   userId: UserId;
+}
+
+/** Storage that the files of the tenant use. All sizes are in bytes. */
+export interface FileUsage {
+  /** Maximum of `usedBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less. */
+  quotaBytes: Count;
+  /** Size of all files, including deleted files and unfinished uploads. Archives of exports are not counted. */
+  usedBytes: Count;
+  /** Part of `usedBytes` for deleted files that can still be restored. */
+  deletedBytes: Count;
+  /** Part of `usedBytes` that is reserved for unfinished resumable uploads. */
+  reservedBytes: Count;
+  /** Number of counted files, without deleted ones. */
+  files: Count;
 }
 
 /** Version of a file: the one to restore or, in the response, the new one with the same content. */
@@ -2722,6 +2744,17 @@ export interface JournalData {
   /** An uploaded file was deleted. */
   "file.deleted": {
   };
+  /** A deleted file was restored. */
+  "file.restored": {
+  };
+  /** A deleted file was removed permanently, or a file has expired. */
+  "file.purged": {
+  };
+  /** A link to a file was signed. */
+  "file.signed": {
+    /** Time at which the link stops working. */
+    expiresAt: Instant;
+  };
   /** A turn was charged. */
   "credits.spent": {
     turnId: TurnId;
@@ -3092,6 +3125,12 @@ export interface NewDevice {
   pushToken?: string;
   /** Capabilities of the device, defined by the client. */
   capabilities?: Record<string, unknown>;
+}
+
+/** Request body for signing a link. */
+export interface NewFileLink {
+  /** Time for which the link is valid, in seconds. */
+  expiresInSeconds?: number;
 }
 
 /** Request body for commenting on an issue or pull request. */
@@ -3821,6 +3860,32 @@ export interface RestoreFile {
   path: string;
   /** Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown. */
   iteration: Iteration;
+}
+
+/** A resumable upload. */
+export interface ResumableUpload {
+  /** ID of the upload, and of the file that it becomes. */
+  id: FileId;
+  /** Name of the file. */
+  name: string;
+  /** Size of the file in bytes. */
+  size: Count;
+  /** Number of bytes that the gateway has. Equals `size` only when the file exists. */
+  offset: Count;
+  /** The `fingerprint` of `Upload-Metadata`, by which a client recognizes its upload after a restart. */
+  fingerprint?: string;
+  /** Time at which the upload began. */
+  createdAt: Instant;
+  /** Time at which the upload is discarded unless more data arrives. A finished file stays. */
+  expiresAt: Instant;
+}
+
+/** A page of the caller's unfinished uploads, newest first. */
+export interface ResumableUploadPage {
+  /** Items of this page. */
+  items: ResumableUpload[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
 }
 
 /** A new gateway takes over an agent. The host repeats all inputs whose events are not committed. */
@@ -5039,6 +5104,10 @@ export interface Upload {
   createdBy: UserId;
   /** Time of the upload. */
   createdAt: Instant;
+  /** Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it. */
+  expiresAt?: Instant;
+  /** Time at which the file was deleted. Present only in the list of deleted files. */
+  deletedAt?: Instant;
   /** All files of the request, in order. */
   items: UploadedFile[];
 }
@@ -5057,6 +5126,10 @@ export interface UploadedFile {
   createdBy: UserId;
   /** Time of the upload. */
   createdAt: Instant;
+  /** Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it. */
+  expiresAt?: Instant;
+  /** Time at which the file was deleted. Present only in the list of deleted files. */
+  deletedAt?: Instant;
 }
 
 /** A page of the tenant's uploaded files, newest first. */

@@ -16,7 +16,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
   [{ name: "request", holds: "the context of a request: caller, membership, errors, pages, ETags" }],
   [
     { name: "workspace", holds: "the files of a session and their versions" },
-    { name: "uploads", holds: "uploaded files" },
+    { name: "uploads", holds: "uploaded files", uses: ["platform"] },
     { name: "platform", holds: "everything above tenants: operators, mail domains, the index of members" },
     { name: "jobs", holds: "work that runs later or again, and the readers of the journal" },
   ],

@@ -18,6 +18,9 @@ const ROLE = "support";
 const NO_TURN = "00000000-0000-4000-8000-000000000000";
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
+/** Headers that resumable uploads require. */
+const TUS = { "upload-length": "2", "upload-offset": "0" };
+
 interface Given {
   turnId?: string;
   deliveryId?: string;
@@ -63,7 +66,7 @@ function call(
 ) {
   const url =
     path
-      .replace(/\{(sessionId|projectId|fileId|skillId|invitationId|jobId|webhookId|itemId|automationId|runId)\}/, id)
+      .replace(/\{(sessionId|projectId|fileId|uploadId|token|skillId|invitationId|jobId|webhookId|itemId|automationId|runId)\}/, id)
       .replace("{deliveryId}", deliveryId)
       .replace("{step}", "decide")
       .replace("{iteration}", "1")
@@ -99,6 +102,10 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     body: '--b\r\nContent-Disposition: form-data; name="file"; filename="a.txt"\r\n\r\na\r\n--b--',
   };
   const { id: fileId } = (await (await gateway.request("POST", "/api/v1/files", { token, ...form })).json()) as { id: string };
+  const begun = await gateway.request("POST", "/api/v1/uploads", { token, headers: TUS });
+  const { id: uploadId } = (await begun.json()) as { id: string };
+  const signed = await gateway.request("POST", `/api/v1/files/${fileId}/sign`, { token, body: {} });
+  const link = ((await signed.json()) as { url: string }).url.split("/").at(-1) ?? "";
   const skillForm = {
     ...form,
     body: '--b\r\nContent-Disposition: form-data; name="file"; filename="SKILL.md"\r\n\r\n---\nname: a\ndescription: a\n---\r\n--b--',
@@ -180,6 +187,13 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "Files.read": { on: fileId },
     "Files.content": { on: fileId },
     "Files.delete": { on: fileId },
+    "Files.restore": { on: fileId },
+    "Files.sign": { on: fileId, body: {} },
+    "FileLinks.content": { on: link },
+    "Uploads.create": { headers: TUS },
+    "Uploads.read": { on: uploadId },
+    "Uploads.append": { on: uploadId, body: "a", headers: { ...TUS, "content-type": "application/offset+octet-stream" } },
+    "Uploads.delete": { on: uploadId },
     "Skills.create": { ...skillForm, body: skillForm.body.replace("name: a", "name: b") },
     "Skills.read": { on: skillId },
     "Skills.replace": { on: skillId, ...skillForm },
@@ -303,7 +317,7 @@ test("without a token, or with a wrong one, every endpoint but those of operatio
     ] as const) {
       const response = await fetch(gateway.url + path, { method, headers });
       if (!authenticated) {
-        expect(response.status).toBe(200);
+        expect(response.status).toBe(operation.resource === "FileLinks" ? 403 : 200);
         await response.arrayBuffer();
         continue;
       }
@@ -336,6 +350,7 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     "Sessions.rewind": { turnId: NO_TURN },
     "Sessions.restoreFile": { path: "file", iteration: 1 },
     "Sessions.fork": {},
+    "Files.sign": {},
     "SessionQueue.update": {},
     "SessionSettings.update": {},
     "Me.updatePreferences": { preferences: {} },
@@ -387,6 +402,7 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     "Jobs.read",
     "Files.read",
     "Files.content",
+    "Files.sign",
     "ApiKeys.read",
     "Invitations.accept",
     "Checkouts.read",
@@ -394,7 +410,13 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
   for (const operation of GATEWAY.operations.filter(({ authenticated }) => authenticated)) {
     const body = bodies[keyOf(operation)];
     const query = operation.resource === "SessionFiles" ? "?path=file" : "";
-    const response = await call(gateway, operation, sessionId, { query, ...(body === undefined ? {} : { body }) }, "acme~vic");
+    const response = await call(
+      gateway,
+      operation,
+      sessionId,
+      { query, headers: TUS, ...(body === undefined ? {} : { body }) },
+      "acme~vic",
+    );
     const allowed = operation.permission === null || (PERMISSIONS_OF.viewer as readonly unknown[]).includes(operation.permission);
     const text = await response.text();
     if (allowed && query === "") expect(response.status, keyOf(operation)).toBe(absent.includes(keyOf(operation)) ? 404 : 200);

@@ -22,6 +22,7 @@ import { parseJson } from "../pipeline/decode.ts";
 import { canonicalId } from "../request/authorize.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { SSE_TYPE } from "../sessions/event-streams.ts";
+import { TUS_HEADERS, UPLOADS_PATH } from "../uploads/tus-protocol.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
 import { addConsole } from "./console.ts";
 import { addDocs } from "./docs.ts";
@@ -93,9 +94,9 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     serverFactory: (handler) => {
       const { server, onUpgrade } = options;
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
-        if (cors.apply(request, response)) return;
         request.url = proxies.localUrl(request.url ?? "/");
-        handle(request, response);
+        if (request.url.startsWith(UPLOADS_PATH)) response.setHeaders(TUS_HEADERS);
+        if (!cors.apply(request, response)) handle(request, response);
       };
       return server
         .on("request", arrive(handler))
@@ -142,12 +143,12 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       // Under a path prefix the host is shared, and its subdomains may still need plain HTTP.
       strictTransportSecurity: { includeSubDomains: false },
     });
-    for (const row of ROUTES.filter(({ authenticated, takesFiles }) => authenticated && !takesFiles)) addRoute(api, row, visits, options);
+    for (const row of ROUTES.filter((one) => one.authenticated && !isUpload(one))) addRoute(api, row, visits, options);
     await api.register(async (uploads) => {
       // The pipeline reads the body, after it has authorized the caller.
       uploads.removeAllContentTypeParsers();
       uploads.addContentTypeParser("*", (_request, _payload, done) => done(null));
-      for (const row of ROUTES.filter(({ takesFiles }) => takesFiles)) addRoute(uploads, row, visits, options);
+      for (const row of ROUTES.filter(isUpload)) addRoute(uploads, row, visits, options);
     });
     addAcp(api, { binding: options.acp, refuse, onOutcome: options.onOutcome });
   });
@@ -209,6 +210,10 @@ function addRoute(app: FastifyInstance, row: RouteRow, visits: Visits, options: 
   });
 }
 
+function isUpload({ takesFiles, takesBytes }: RouteRow): boolean {
+  return takesFiles || takesBytes;
+}
+
 function isWithoutBody(headers: IncomingHttpHeaders): boolean {
   return headers["transfer-encoding"] === undefined && Number(headers["content-length"] ?? 0) === 0;
 }
@@ -216,7 +221,7 @@ function isWithoutBody(headers: IncomingHttpHeaders): boolean {
 /** Starts the trace and the log of a request. */
 function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { log, tracing, proxies }: HttpServerOptions): Visit {
   const visit: Visit = {
-    takesBody: row.validators.body !== undefined || row.takesFiles,
+    takesBody: row.validators.body !== undefined || isUpload(row),
     caller: null,
     response,
     span: row.authenticated ? startSpan(row, request, tracing) : null,

@@ -31,7 +31,7 @@ export interface HttpRequest {
   headers: IncomingHttpHeaders;
   /** Parsed JSON; undefined if there is no body. */
   body: unknown;
-  /** The body of a request with files, which is read only after the caller was authorized. */
+  /** The body of a request with files or bytes, which is read only after the caller was authorized. */
   form: AsyncIterable<Uint8Array>;
   baseUrl: HttpContext["baseUrl"];
   gatewayUrl: HttpContext["gatewayUrl"];
@@ -151,6 +151,7 @@ export class OperationPipeline {
     });
     const form = row.takesFiles ? await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation) : null;
     if (form !== null) input["body"] = form.files;
+    if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
     try {
       await this.#checkNoneMatch(row, request, input, call);
       const reply = conditionalRead(request.method, request.headers, await this.#answer(row, request, input, call, idempotent));
@@ -173,7 +174,7 @@ export class OperationPipeline {
   ): Promise<HttpReply> {
     if (idempotent === null) return toReply(row, await this.#handle(row, input, call));
     const files = row.takesFiles ? (input["body"] as readonly ReceivedFile[]).map(({ path: _, ...file }) => file) : undefined;
-    const same = `${request.method} ${request.url}\n${JSON.stringify(files ?? request.body ?? null)}`;
+    const same = `${request.method} ${request.url}\n${JSON.stringify(files ?? request.body ?? requestHeaders(row, input))}`;
     const { answer, replayed } = await this.#options.idempotency.once(idempotent, same, async () =>
       completeReply(row, await this.#handle(row, input, call)),
     );
@@ -210,6 +211,12 @@ export class OperationPipeline {
       throw placed(row, error);
     }
   }
+}
+
+/** Returns the headers that describe what a request without a body creates, as those of a resumable upload do; null if it has none. */
+function requestHeaders({ parameters }: RouteRow, input: Record<string, unknown>): unknown[] | null {
+  const headers = parameters.filter(({ in: place, wireName }) => place === "header" && wireName.startsWith("upload-"));
+  return headers.length === 0 ? null : headers.map(({ name }) => input[name]);
 }
 
 /** Maps the paths in an error's details from fields of the input to locations in the request. */

@@ -59,12 +59,13 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const { identity = null } = core;
   const notice = identity === null ? null : await (await import("./own-accounts.ts")).startAccounts(identity, core, services, parts);
   const sweep = async () => {
-    await parts.uploads.sweepAll();
     await services.skills.sweepAll();
     await services.retention.sweepAll();
     const tenants = await parts.directory.tenants();
     await removeEndedJobs({ ...core.observer, storage: core.storage, now }, tenants);
     await services.notifications.sweep(tenants);
+    // Last, because moving files to a bucket can take long.
+    await services.uploadedFiles.sweepAll();
   };
   // For commands on the same host.
   const facts = { publicUrl: identity?.publicUrl ?? null, process: `${process.pid} ${randomUUID()}` };
@@ -111,6 +112,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       if (!isHandedOver) parts.hosts.close();
       await transports.closeConnections();
       await transports.close();
+      await services.uploadedFiles.close();
       await services.denials.close();
       const agents = [core.catalogue.close(), core.podium?.records.close()];
       await Promise.all([core.storage.close(), identity?.close(), services.configStore.close(), ...agents]);

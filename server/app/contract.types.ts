@@ -35,6 +35,8 @@ import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { SessionSettingsOperations, SettingsService } from "../sessions/settings-service.ts";
 import type { TurnsService } from "../sessions/turns-service.ts";
 import type { SkillsOperations } from "../skills/skills-operations.ts";
+import type { FileLinks } from "../uploads/file-links.ts";
+import type { ResumableOperations } from "../uploads/resumable-operations.ts";
 import type { UploadsOperations } from "../uploads/uploads-operations.ts";
 import type { WebhooksOperations } from "../webhooks/webhooks-operations.ts";
 import type { ClientCall } from "../websocket/client-call.ts";
@@ -76,6 +78,8 @@ export type RestServices = Fits<
     sessionQueue: SessionQueueOperations;
     sessionSettings: SessionSettingsOperations;
     files: UploadsOperations;
+    fileLinks: FileLinks;
+    uploads: ResumableOperations;
     sessionFiles: FilesOperations;
     agents: AgentsOperations;
     me: MeOperations;

@@ -41,7 +41,6 @@ import { SessionForker } from "../sessions/session-forker.ts";
 import { SessionsOperations } from "../sessions/sessions-operations.ts";
 import { SessionSettingsOperations, SettingsService } from "../sessions/settings-service.ts";
 import { SkillsOperations } from "../skills/skills-operations.ts";
-import { UploadsOperations } from "../uploads/uploads-operations.ts";
 import type { Admission } from "../websocket/admission.ts";
 import type { ClientCall } from "../websocket/client-call.ts";
 import { ConnectionService } from "../websocket/connection-service.ts";
@@ -109,7 +108,7 @@ export function createOperations(
     activity: new ActivityOperations({ directory, feed: activity, streams }),
     sessionQueue: new SessionQueueOperations(turns),
     sessionSettings: new SessionSettingsOperations(),
-    files: new UploadsOperations(uploads),
+    ...services.uploadedFiles.operations,
     sessionFiles: new FilesOperations(files),
     agents: new AgentsOperations({
       catalogue,
@@ -174,7 +173,10 @@ export function createOperations(
     journal: new JournalOperations(journal, journalStreams),
     audit: new AuditOperations(journal, journalStreams),
     operations: new HealthOperations({
-      dependencies: () => dependencies(core, hosts, () => storage.check(eventLog.stalled), services),
+      dependencies: () => [
+        ...dependencies(core, hosts, () => storage.check(eventLog.stalled), services),
+        ...(core.config.bucket === null ? [] : [{ name: "object store", required: false, check: () => uploads.objects.check() }]),
+      ],
       metrics: () => metrics.text(),
       log,
     }),

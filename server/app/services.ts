@@ -43,6 +43,7 @@ import { FilesService } from "../workspace/files-service.ts";
 import { createAutomations } from "./automations.ts";
 import { addConversations } from "./conversations.ts";
 import type { Core } from "./core.ts";
+import { createUploadedFiles, type UploadedFiles } from "./files.ts";
 import { createIntegrations, type Integrations } from "./integrations.ts";
 import { createNotifications, type Notifications } from "./notifications.ts";
 import type { SessionParts } from "./session-parts.ts";
@@ -80,6 +81,7 @@ export interface Services {
   streams: EventStreams;
   history: HistoryService;
   files: FilesService;
+  uploadedFiles: UploadedFiles;
   restoring: RestoreService;
   skills: SkillsService;
   webhooks: WebhooksOperations;
@@ -180,6 +182,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     streams: new EventStreams(broadcaster, storage.sessionEvents),
     history: new HistoryService(storage),
     files,
+    uploadedFiles: createUploadedFiles(core, parts, { members, configStore }, apiKeyStore, encryptionKeys),
     restoring: new RestoreService({ storage, files, warn }),
     skills,
     webhooks: createWebhooks(core, jobs, readers, secrets),

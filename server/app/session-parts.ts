@@ -32,7 +32,7 @@ const DISK_FULL = {
   message: "The gateway's disk is full. New events are delayed until space is available.",
 } as const;
 
-export function createSessionParts({ storage, observer, catalogue, podium, now }: Core): SessionParts {
+export function createSessionParts({ storage, observer, catalogue, podium, config, gate, now }: Core): SessionParts {
   const broadcaster = new Broadcaster();
   const eventLog = new EventLog({
     target: storage,
@@ -48,7 +48,7 @@ export function createSessionParts({ storage, observer, catalogue, podium, now }
   });
   const budgets = new BudgetStore(storage);
   const credits = new CreditLedger(storage, budgets, now);
-  const uploads = new Uploads({ storage, warn: observer.warn, now });
+  const uploads = new Uploads({ storage, bucket: config.bucket, gate, warn: observer.warn, now });
   const provisions = new Provisions();
   const hosts = new AgentHosts(storage.layout.root, podium);
   const directory = new SessionDirectory({

@@ -2,6 +2,7 @@ import { type EncryptionKeyConfig, readEncryptionKeys } from "./encryption.ts";
 import { type IdentityConfig, readIdentity } from "./identity.ts";
 import { type NetworkConfig, readNetwork } from "./network.ts";
 import { type NotificationConfig, readNotifications } from "./notifications.ts";
+import { type ObjectsConfig, readObjects } from "./objects.ts";
 import { readOllama } from "./ollama.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
 import { readNetworks } from "./private-networks.ts";
@@ -11,7 +12,14 @@ import { readTelemetry, type TelemetryConfig } from "./telemetry.ts";
 import { type Env, flag, oneOf } from "./variables.ts";
 
 /** Gateway configuration, read from environment variables. */
-export interface Config extends NetworkConfig, RateLimitConfig, IdentityConfig, StoreConfig, TelemetryConfig, NotificationConfig {
+export interface Config
+  extends NetworkConfig,
+    RateLimitConfig,
+    IdentityConfig,
+    StoreConfig,
+    ObjectsConfig,
+    TelemetryConfig,
+    NotificationConfig {
   dataDir: string;
   devMode: boolean;
   agentsFile: string | null;
@@ -65,6 +73,7 @@ export function readConfig(variables: Env): Config {
     ...readRateLimits(env, problems),
     ...readIdentity(env, devMode, problems),
     ...readStore(env, devMode, problems),
+    ...readObjects(env, problems),
     ...readTelemetry(env, problems),
     ...readNotifications(env, problems),
   };

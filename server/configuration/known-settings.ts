@@ -16,7 +16,15 @@ export const RETENTION_DAYS: KnownSetting<number> = { key: "journal.retentionDay
 /** Maximum numbers of REST requests that each caller of the tenant can send in a minute, by class. No limit by default. */
 export const RATE_LIMITS = { read: rateLimit("read"), write: rateLimit("write"), expensive: rateLimit("expensive") };
 
-const KNOWN = [RETENTION_DAYS, ...Object.values(RATE_LIMITS)];
+/** Maximum total size of the uploaded files of the tenant, in bytes. */
+export const FILE_QUOTA: KnownSetting<number> = {
+  key: "files.quotaBytes",
+  least: 0,
+  most: Number.MAX_SAFE_INTEGER,
+  byDefault: 10 * 1024 ** 3,
+};
+
+const KNOWN = [RETENTION_DAYS, FILE_QUOTA, ...Object.values(RATE_LIMITS)];
 
 /**
  * Checks the new value of an entry, if it is a setting that the gateway uses. All other entries can have any value.

@@ -28,12 +28,18 @@ const BODIES: Readonly<Record<string, object | string>> = {
   "PATCH projectId": { name: "Mine now" },
   "PUT integration": { token: "Mine now" },
   "PUT deviceId": { name: "Phone" },
+  "POST fileId": {},
   "POST skillId": {},
   "PUT skillId": SKILL,
 };
 
 async function call(gateway: TestGateway, token: string, method: string, path: string, body?: object | string) {
-  const headers = { "x-request-id": "same", ...(typeof body === "string" ? { "content-type": "multipart/form-data; boundary=b" } : {}) };
+  const headers = {
+    "x-request-id": "same",
+    "upload-length": "1",
+    "upload-offset": "0",
+    ...(typeof body === "string" ? { "content-type": "multipart/form-data; boundary=b" } : {}),
+  };
   const response = await gateway.request(method, path, { token, headers, ...(body === undefined ? {} : { body }) });
   return { status: response.status, headers: [...response.headers.keys()], text: await response.text() };
 }
@@ -71,6 +77,7 @@ async function resources(gateway: TestGateway) {
     agentType: ["nobody", "no-one"],
     deviceId: ["phone-1", "phone-2"],
     fileId: [items[0]?.id ?? "", randomUUID()],
+    uploadId: [(await create("uploads", {})).id, randomUUID()],
     skillId: [skillId, randomUUID()],
     jobId: [storeJob(gateway.dataDir, "acme"), randomUUID()],
     itemId: [inbox.items[0]?.itemId ?? "", randomUUID()],
@@ -93,7 +100,7 @@ test("another tenant's resources are answered like some that do not exist, are i
   const before = await listed(gateway, ADA);
   expect(JSON.stringify(before).match(/secret (key|project|role|phone)/g)?.length).toBeGreaterThanOrEqual(4);
   // Repositories are GitHub's, which each tenant asks with a token of its own.
-  const own = GATEWAY.operations.filter(({ path }) => !path.startsWith("/api/v1/github/"));
+  const own = GATEWAY.operations.filter(({ path, authenticated }) => authenticated && !path.startsWith("/api/v1/github/"));
   const about = own.filter(({ path, sessionParameter }) => path.includes("{") && sessionParameter === null);
   expect(about.length).toBeGreaterThan(15);
   for (const { method, path, name } of about) {
@@ -120,6 +127,18 @@ test("another tenant's resources are answered like some that do not exist, are i
   expect(await listed(gateway, ADA)).toEqual(before);
   const others = JSON.stringify(await listed(gateway, EVE));
   expect(others).not.toContain("secret");
-  const named = ["apiKeyId", "projectId", "invitationId", "fileId", "skillId", "jobId", "webhookId", "itemId", "automationId", "runId"];
+  const named = [
+    "apiKeyId",
+    "projectId",
+    "invitationId",
+    "fileId",
+    "uploadId",
+    "skillId",
+    "jobId",
+    "webhookId",
+    "itemId",
+    "automationId",
+    "runId",
+  ];
   for (const id of named) expect(others).not.toContain(ids[id]?.[0]);
 });

@@ -84,11 +84,14 @@ const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
         const schema = parameters.find((parameter) => parameter.name === name)?.schema ?? {};
         return name === sessionParameter ? sessionId : parameterOf(schema);
       });
+      const headers: Record<string, string> = {};
       for (const { wireName, in: place, required, schema } of parameters) {
+        if (place === "header" && required) headers[wireName] = parameterOf(schema);
         if (place === "query" && required) url.searchParams.set(wireName, parameterOf(schema));
       }
       const response = await gateway.request(method, url.pathname + url.search, {
         token,
+        headers,
         ...(takesFiles ? { body: "", headers: { "content-type": "multipart/form-data; boundary=b" } } : {}),
         ...(body === null ? {} : { body: exampleOf(refName(String(body.$ref)), sessionId) }),
       });

@@ -7,7 +7,7 @@ import { type Probe, readProbe } from "./probe.ts";
 
 /** Idle time after which a connection is closed, in ms. */
 const KEEP_ALIVE_MS = 72_000;
-/** Maximum time for a request to arrive, in ms. Enough for the largest upload at 256 kbit/s. */
+/** Maximum time for a request to arrive, in ms. Enough for 100 MiB at 256 kbit/s; larger files take resumable uploads. */
 const REQUEST_MS = 60 * 60_000;
 /** Maximum number of bytes that a client that sends probes may leave unread. */
 const UNREAD_BYTES = 16 * 1024;

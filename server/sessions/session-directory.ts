@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
 import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { DurableEvent, PendingRequest } from "../../generated/gateway/types.ts";
 import type { EventLog } from "../../log/event-log.ts";
@@ -37,7 +38,7 @@ const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: fals
 
 export interface SessionDirectoryOptions {
   storage: Storage;
-  uploads: Pick<Uploads, "use" | "pathOf">;
+  uploads: Pick<Uploads, "use" | "read" | "withLocalFile">;
   log: EventLog;
   catalogue: AgentCatalogue;
   provisions: Pick<Provisions, "collect">;
@@ -331,8 +332,8 @@ export class SessionDirectory {
     return {
       keepFile: (bytes) => keepFileOfAgent(storage.layout, sessionId, bytes, warn),
       useUpload: (fileId) => uploads.use(tenantId, fileId),
-      readUpload: (file) => readFile(uploads.pathOf(tenantId, file)),
-      keepUpload: (file) => copyKeptFile(storage.layout, sessionId, file.hash, uploads.pathOf(tenantId, file)),
+      readUpload: (file) => buffer(uploads.read(tenantId, file)),
+      keepUpload: (file) => uploads.withLocalFile(tenantId, file, (path) => copyKeptFile(storage.layout, sessionId, file.hash, path)),
     };
   }
 

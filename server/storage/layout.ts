@@ -59,6 +59,11 @@ export class Layout {
     return join(this.objects(tenantId), hash.slice(0, 2), hash);
   }
 
+  /** Folder with the bytes of unfinished resumable uploads. */
+  uploads(tenantId: string): string {
+    return join(this.tenant(tenantId), "uploads");
+  }
+
   /** Folder with the skills of a tenant. */
   skills(tenantId: string): string {
     return join(this.tenant(tenantId), "skills");

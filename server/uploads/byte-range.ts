@@ -1,8 +1,4 @@
-/** Positions of the first and last byte of a part. */
-export interface ByteRange {
-  readonly first: number;
-  readonly last: number;
-}
+import type { ByteRange } from "./objects/object-store.ts";
 
 /**
  * Evaluates the `Range` of a request (RFC 9110, section 14.2). Pure.

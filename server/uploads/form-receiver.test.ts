@@ -1,7 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../generated/gateway/limits.ts";
 import { HttpListener } from "../http/http-listener.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { receiveForm } from "./form-receiver.ts";
@@ -37,8 +36,20 @@ test("a field in which no file was chosen has none, but an empty file and one wi
   await expect(names(part(""))).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
-test("the largest file has the time that it takes at 256 kbit/s", async () => {
+test("a file and a form may have their maximum sizes; one byte more is rejected and leaves nothing", async () => {
+  const incoming = join(await temporaryFolder(), "incoming");
+  const receive = (...contents: string[]) => {
+    const form = `${contents.map((content) => part("a", content)).join("\r\n")}\r\n--b--`;
+    return receiveForm({ incoming }, sending(form), TYPE, { files: 2, fileBytes: 4, totalBytes: 6 });
+  };
+  await expect(receive("12345")).rejects.toMatchObject({ code: "FILE_TOO_LARGE" });
+  await expect(receive("1234", "123")).rejects.toMatchObject({ code: "FILE_TOO_LARGE" });
+  expect(await readdir(incoming)).toEqual([]);
+  expect((await receive("1234", "12")).files).toMatchObject([{ size: 4 }, { size: 2 }]);
+});
+
+test("a form of 100 MiB has the time that it takes at 256 kbit/s", async () => {
   const { server } = await HttpListener.open({ host: "127.0.0.1", port: 0 });
   server.close();
-  expect(server.requestTimeout).toBeGreaterThan((LIMITS.uploadBytes / (256_000 / 8)) * 1000);
+  expect(server.requestTimeout).toBeGreaterThan(((100 * 1024 * 1024) / (256_000 / 8)) * 1000);
 });

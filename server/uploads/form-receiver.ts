@@ -1,17 +1,18 @@
-import { createHash, randomUUID } from "node:crypto";
-import { type FileHandle, mkdir, open, rm } from "node:fs/promises";
+import { randomUUID } from "node:crypto";
+import { mkdir, open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ReceivedFile } from "../../generated/runtime/operation-types.ts";
 import { toStorageError } from "../../log/storage-error.ts";
+import { withoutPauses } from "../foundation/without-pauses.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Layout } from "../storage/layout.ts";
+import { ContentSummary } from "./content-summary.ts";
 import { cleanFileName, fileNameOf, isWithoutFile } from "./file-name.ts";
-import { HEAD_BYTES, mediaTypeOf } from "./media-type.ts";
 import { boundaryOf, MultipartReader, type Part } from "./multipart-reader.ts";
 
 /** Longest time without new data before an upload is given up, in ms. */
-const PAUSE_MS = 60_000;
+export const PAUSE_MS = 60_000;
 
 /** Limits of a form. */
 export interface FormLimits {
@@ -24,7 +25,7 @@ export interface FormLimits {
 }
 
 /** Limits of a form whose files are stored as they are. */
-const UPLOAD_LIMITS: FormLimits = { files: LIMITS.uploadedFiles, fileBytes: LIMITS.uploadBytes, totalBytes: Number.POSITIVE_INFINITY };
+const UPLOAD_LIMITS: FormLimits = { files: LIMITS.uploadedFiles, fileBytes: LIMITS.uploadBytes, totalBytes: LIMITS.uploadFormBytes };
 
 /** Files of a form, in temporary files. */
 export interface ReceivedForm {
@@ -49,7 +50,8 @@ export async function receiveForm(
   limits = UPLOAD_LIMITS,
   pauseMs = PAUSE_MS,
 ): Promise<ReceivedForm> {
-  const reader = new MultipartReader(withoutPauses(body, pauseMs), boundaryOf(contentType));
+  const paused = () => invalidForm(`must not pause for more than ${pauseMs / 1000} s`);
+  const reader = new MultipartReader(withoutPauses(body, pauseMs, paused), boundaryOf(contentType));
   const folder = join(layout.incoming, randomUUID());
   const discard = () => rm(folder, { recursive: true, force: true });
   const files: ReceivedFile[] = [];
@@ -83,43 +85,19 @@ async function receiveFile(
   name: string,
   { fileBytes, totalBytes }: FormLimits,
 ): Promise<Omit<ReceivedFile, "name" | "givenName">> {
-  const hash = createHash("sha256");
-  let head = Buffer.alloc(0);
-  let size = 0;
+  const summary = new ContentSummary();
   const file = await open(path, "wx");
   try {
     for await (const piece of content) {
-      size += piece.length;
+      const size = summary.size + piece.length;
       if (size > fileBytes) throw new GatewayError("FILE_TOO_LARGE", `The file "${name}" exceeds the maximum size of ${fileBytes} bytes.`);
       if (size > totalBytes) throw new GatewayError("FILE_TOO_LARGE", "The files of the form exceed their maximum total size.");
-      if (head.length < HEAD_BYTES) head = Buffer.concat([head, piece.subarray(0, HEAD_BYTES - head.length)]);
-      hash.update(piece);
-      await writeAll(file, piece);
+      await summary.write(file, piece);
     }
   } finally {
     await file.close();
   }
-  return { mimeType: mediaTypeOf(head, headers.get("content-type")), size, hash: hash.digest("hex"), path };
-}
-
-/** Writes a whole piece: a write to an almost full disk may stop early. */
-async function writeAll(file: FileHandle, piece: Buffer): Promise<void> {
-  for (let at = 0; at < piece.length; ) at += (await file.write(piece, at)).bytesWritten;
-}
-
-/** Reads a body. Fails if nothing arrives for a time, because the client may have lost its connection without a sign. */
-function withoutPauses(body: AsyncIterable<Uint8Array>, pauseMs: number): AsyncIterable<Uint8Array> {
-  const pieces = body[Symbol.asyncIterator]();
-  const next = async () => {
-    const paused = Promise.withResolvers<never>();
-    const timer = setTimeout(() => paused.reject(invalidForm(`must not pause for more than ${pauseMs / 1000} s`)), pauseMs);
-    try {
-      return await Promise.race([pieces.next(), paused.promise]);
-    } finally {
-      clearTimeout(timer);
-    }
-  };
-  return { [Symbol.asyncIterator]: () => ({ next }) };
+  return { ...summary.facts(headers.get("content-type")), path };
 }
 
 function invalidForm(message: string): GatewayError {

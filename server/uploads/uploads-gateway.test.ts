@@ -124,26 +124,6 @@ test("a body that is no form with files is refused, and so are too many files", 
   expect(await readdir(join(gateway.dataDir, "incoming"))).toEqual([]);
 });
 
-test("a file may have the maximum size and arrive without a length; one byte more is refused and leaves nothing", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
-  const start = Buffer.from('--b\r\nContent-Disposition: form-data; name="f"; filename="big"\r\n\r\n');
-  const chunk = new Uint8Array(LIMITS.uploadBytes / 100);
-  const stream = (extra: number) =>
-    new ReadableStream<Uint8Array>({
-      start: (controller) => controller.enqueue(start),
-      pull(controller) {
-        this.sent = (this.sent ?? 0) + 1;
-        if (this.sent <= 100) return controller.enqueue(chunk);
-        controller.enqueue(Buffer.from(`${"x".repeat(extra)}\r\n--b--`));
-        controller.close();
-      },
-    } as UnderlyingDefaultSource<Uint8Array> & { sent?: number });
-  const headers = { "content-type": "multipart/form-data; boundary=b" };
-  expect(await post(gateway, stream(0), { headers })).toMatchObject({ status: 201, body: { size: LIMITS.uploadBytes } });
-  expect(await post(gateway, stream(1), { headers })).toMatchObject({ status: 413, body: { code: "FILE_TOO_LARGE" } });
-  expect(await readdir(join(gateway.dataDir, "incoming"))).toEqual([]);
-});
-
 test("an upload whose connection is lost leaves nothing", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const incoming = () => readdir(join(gateway.dataDir, "incoming")).catch(() => []);

@@ -2,86 +2,91 @@ import type * as rest from "../../generated/gateway/operations.ts";
 import type { UploadedFile } from "../../generated/gateway/types.ts";
 import { requirePermission } from "../request/authorize.ts";
 import type { Call } from "../request/call.ts";
-import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import { rangeOf } from "./byte-range.ts";
-import { contentDisposition } from "./file-name.ts";
-import { isShown } from "./media-type.ts";
-import type { Uploads } from "./uploads.ts";
-
-/** Uploaded files do not change. */
-const ETAG = etagOf(1);
-/** Prevents that a browser runs anything in a file, or takes it for a page of the gateway. */
-const SAFE_HEADERS = {
-  "content-security-policy": "default-src 'none'; frame-ancestors 'none'; sandbox",
-  "x-content-type-options": "nosniff",
-} as const;
+import type { FileLinks } from "./file-links.ts";
+import { fileResponse } from "./file-response.ts";
+import { allOf, type Condition, type FileRow, isVisibleTo, toUploadedFile, versionOf } from "./file-rows.ts";
+import { newestFirst } from "./newest-first.ts";
+import { fileNotFound, type Uploads } from "./uploads.ts";
 
 /** REST operations of `/api/v1/files`. */
 export class UploadsOperations implements rest.FilesOperations<Call> {
   readonly #uploads: Uploads;
+  readonly #links: FileLinks;
 
-  constructor(uploads: Uploads) {
+  constructor(uploads: Uploads, links: FileLinks) {
     this.#uploads = uploads;
+    this.#links = links;
   }
 
-  async list({ limit, cursor }: rest.FilesListInput, { membership: { tenantId } }: Call) {
-    const [before = Number.MAX_SAFE_INTEGER] = cursor === undefined ? [] : decodeCursor<[number]>(cursor, ["number"]);
-    const found = await this.#uploads.list(tenantId, before, limit + 1);
-    const page = found.slice(0, limit);
-    const last = page.at(-1);
-    const nextCursor = found.length > limit && last !== undefined ? encodeCursor([last.number]) : null;
-    return { status: 200, body: { items: page.map(({ file }) => file), nextCursor } } as const;
+  async list({ deleted, ...page }: rest.FilesListInput, { membership }: Call) {
+    const { tenantId, userId } = membership;
+    const restorable: Condition = ["deleted_at IS NOT NULL AND (? OR created_by = ?)", membership.may("file:manage") ? 1 : 0, userId];
+    const which = allOf(deleted ? restorable : ["deleted_at IS NULL"], isVisibleTo(userId));
+    const { rows, nextCursor } = await newestFirst(page, (before, limit) => this.#uploads.list(tenantId, before, limit, which));
+    return { status: 200, body: { items: rows.map(({ file }) => file), nextCursor } } as const;
   }
 
-  async create({ body }: rest.FilesCreateInput, call: Call) {
-    return created(await this.#uploads.add(call, body, (items) => call.keepAnswer(created(items))));
+  async usage(_input: rest.FilesUsageInput, { membership: { tenantId } }: Call) {
+    return { status: 200, body: await this.#uploads.usage(tenantId) } as const;
+  }
+
+  async create({ body, keep }: rest.FilesCreateInput, call: Call) {
+    const { tenantId, userId: createdBy } = call.membership;
+    const local = body.map((file) => ({ ...file, createdBy, isKept: keep, quota: "counted" as const }));
+    return created(await this.#uploads.add(tenantId, call.origin, local, (items) => call.keepAnswer(created(items))));
   }
 
   async read({ fileId }: rest.FilesReadInput, call: Call) {
-    return { status: 200, headers: { etag: ETAG }, body: await this.#find(fileId, call) } as const;
+    return versioned(await this.#find(fileId, call));
   }
 
-  async delete({ fileId, ifMatch }: rest.FilesDeleteInput, call: Call) {
-    const { membership } = call;
-    const file = await this.#find(fileId, call);
-    if (file.createdBy !== membership.userId) requirePermission(membership, "file:manage", "The file belongs to another user. ");
-    checkIfMatch(ifMatch, ETAG, "The file");
-    await this.#uploads.delete(call, file);
+  async delete({ fileId, ifMatch, permanent }: rest.FilesDeleteInput, call: Call) {
+    const { membership, origin } = call;
+    const row = await this.#findOwn(fileId, call, permanent);
+    checkIfMatch(ifMatch, etagOf(versionOf(row)), "The file");
+    await (permanent ? this.#uploads.purge(membership.tenantId, origin, row) : this.#uploads.delete(membership.tenantId, origin, row));
     return { status: 204 } as const;
   }
 
-  async content({ fileId, range, ifRange }: rest.FilesContentInput, call: Call): Promise<rest.FilesContentResult> {
-    const file = await this.#find(fileId, call);
-    const { size, mimeType: contentType, name } = file;
-    const etag = `"${file.hash}"`;
-    const part = rangeOf(ifRange === undefined || ifRange.trim() === etag ? range : undefined, size);
-    if (part === "none") throw new GatewayError("RANGE_NOT_SATISFIABLE", `The file has only ${size} bytes.`, { size });
-    const headers = {
-      ...SAFE_HEADERS,
-      etag,
-      "content-disposition": contentDisposition(isShown(contentType) ? "inline" : "attachment", name),
-      "accept-ranges": "bytes",
-    };
-    const { tenantId } = call.membership;
-    if (part === "whole") {
-      const body = this.#uploads.read(tenantId, file);
-      return { status: 200, headers: { ...headers, "content-length": String(size) }, contentType, body };
-    }
-    const place = { "content-range": `bytes ${part.first}-${part.last}/${size}`, "content-length": String(part.last - part.first + 1) };
-    return { status: 206, headers: { ...headers, ...place }, contentType, body: this.#uploads.read(tenantId, file, part) };
+  async restore({ fileId }: rest.FilesRestoreInput, call: Call) {
+    const row = await this.#findOwn(fileId, call, true);
+    return versioned(await this.#uploads.restore(call.membership.tenantId, call.origin, row, (one) => call.keepAnswer(versioned(one))));
   }
 
-  async #find(fileId: string, { membership: { tenantId } }: Call): Promise<UploadedFile> {
-    const file = await this.#uploads.find(tenantId, fileId);
-    if (file === null) throw new GatewayError("FILE_NOT_FOUND", "File not found.");
-    return file;
+  async content({ fileId, ...wanted }: rest.FilesContentInput, call: Call) {
+    const file = toUploadedFile(await this.#find(fileId, call));
+    const { membership, http } = call;
+    return fileResponse(file, wanted, (range) =>
+      this.#uploads.objects.open(membership.tenantId, file.hash, { range, signal: http.closed }),
+    );
   }
+
+  async sign({ fileId, body }: rest.FilesSignInput, call: Call) {
+    const { id } = await this.#find(fileId, call);
+    return { status: 200, body: await this.#links.sign(call, id, body.expiresInSeconds) } as const;
+  }
+
+  async #find(fileId: string, { membership: { tenantId, userId } }: Call, mayBeDeleted = false): Promise<FileRow> {
+    const row = await this.#uploads.row(tenantId, fileId, userId);
+    if (row === null || (row.deleted_at !== null && !mayBeDeleted)) throw fileNotFound();
+    return row;
+  }
+
+  /** Returns a file that the caller may delete and restore. */
+  async #findOwn(fileId: string, call: Call, mayBeDeleted: boolean): Promise<FileRow> {
+    const row = await this.#find(fileId, call, mayBeDeleted);
+    if (row.created_by !== call.membership.userId) requirePermission(call.membership, "file:manage", "The file belongs to another user. ");
+    return row;
+  }
+}
+
+function versioned(row: FileRow) {
+  return { status: 200, headers: { etag: etagOf(versionOf(row)) }, body: toUploadedFile(row) } as const;
 }
 
 function created(items: UploadedFile[]) {
   const [first] = items;
   if (first === undefined) throw new Error("An upload has at least one file.");
-  return { status: 201, headers: { location: `/api/v1/files/${first.id}`, etag: ETAG }, body: { ...first, items } } as const;
+  return { status: 201, headers: { location: `/api/v1/files/${first.id}`, etag: etagOf(1) }, body: { ...first, items } } as const;
 }

@@ -1,140 +1,205 @@
 import { randomUUID } from "node:crypto";
-import { createReadStream } from "node:fs";
-import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { LIMITS } from "../../generated/gateway/limits.ts";
-import type { UploadedFile } from "../../generated/gateway/types.ts";
-import type { ReceivedFile } from "../../generated/runtime/operation-types.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
-import type { Call } from "../request/call.ts";
-import { BY_GATEWAY, journalEntry, type Origin } from "../storage/journal-entry.ts";
+import { open, rm } from "node:fs/promises";
+import type { FileUsage, UploadedFile } from "../../generated/gateway/types.ts";
+import { StorageError, toStorageError } from "../../log/storage-error.ts";
+import type { BucketConfig } from "../config/objects.ts";
+import { TenantGate } from "../platform/tenant-gate.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import type { Origin } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
-import type { ByteRange } from "./byte-range.ts";
+import { type ContentFacts, ContentSummary } from "./content-summary.ts";
+import { cleanFileName } from "./file-name.ts";
+import * as rows from "./file-rows.ts";
+import type { ByteRange } from "./objects/object-store.ts";
+import { Objects, type ObjectsOptions } from "./objects/objects.ts";
+import { Quota } from "./quota.ts";
 
-/** Time after which a deleted file is removed, in ms. */
-const KEPT_MS = 7 * 24 * 60 * 60 * 1000;
-/** Age from which content without a file is removed, in ms. A killed gateway may have left it. */
-const ORPHANED_MS = 24 * 60 * 60 * 1000;
-
-/** Condition for files that no prompt has used. */
-const UNUSED = "used_at IS NULL";
-/** Maximum number of unused files that are deleted at once. The others follow a day later. */
-const SWEPT_FILES = 10_000;
-
-interface FileRow {
-  number: number;
-  id: string;
-  name: string;
-  mime_type: string;
-  size: number;
-  hash: string;
-  created_by: string;
-  created_at: number;
-  /** Time of the first prompt that used the file; null if there is none. */
-  used_at: number | null;
+/** Properties of a new file that do not follow from its content. Times are Unix milliseconds. */
+export interface NewFile {
+  readonly name: string;
+  readonly createdBy: string;
+  /** Declared media type. The content takes precedence. */
+  readonly mimeType?: string;
+  /** A new UUID by default. */
+  readonly id?: string;
+  /** Now by default. */
+  readonly createdAt?: number;
+  /** Time from which the file no longer exists. By default it stays until it is deleted. */
+  readonly expiresAt?: number;
+  /** Whether only its creator sees the file. */
+  readonly isPrivate?: boolean;
 }
 
-type NewRow = Omit<FileRow, "number" | "used_at">;
+/** A new file whose content is in a local file. */
+export interface LocalFile extends Omit<NewFile, "mimeType">, ContentFacts {
+  readonly path: string;
+  /** Whether the file stays if no prompt uses it. */
+  readonly isKept: boolean;
+  /** Whether the file counts against the quota, or does so already as an unfinished upload. */
+  readonly quota: "counted" | "reserved" | "exempt";
+}
 
 export interface UploadsOptions {
   storage: Storage;
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  /** Bucket for the content. By default it is in the data folder. */
+  bucket?: BucketConfig | null;
+  gate?: TenantGate;
+  warn: ObjectsOptions["warn"];
   /** Unix milliseconds. */
   now: () => number;
 }
 
 /**
- * Uploaded files of all tenants. Their names are in the registry of the tenant, their content is on the disk by its hash. Content is
+ * Uploaded files of all tenants. Their names are in the registry of the tenant, their content is in the object store by its hash. Content is
  * shared only within a tenant: otherwise an upload would reveal which files others have.
  */
 export class Uploads {
+  readonly objects: Objects;
+  readonly quota: Quota;
   readonly #storage: Storage;
-  readonly #warn: UploadsOptions["warn"];
   readonly #now: () => number;
-  /** Changes by tenant. Content must not be removed while a new file with the same content is added. */
-  readonly #changes = new SerialQueue();
 
-  constructor({ storage, warn, now }: UploadsOptions) {
+  constructor({ storage, bucket = null, gate = new TenantGate(), warn, now }: UploadsOptions) {
     this.#storage = storage;
-    this.#warn = warn;
     this.#now = now;
+    this.quota = new Quota(storage, now);
+    const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
+    this.objects = new Objects({ layout: storage.layout, bucket, gate, isUsed, warn });
   }
 
   /**
-   * Stores received files. Stores all or none.
+   * Stores local files, all or none. The caller removes the local files afterwards.
    *
    * @param also returns further statements of the same transaction
+   * @throws GatewayError QUOTA_EXCEEDED, OBJECTS_UNAVAILABLE
    */
-  add(
-    { membership: { tenantId, userId: createdBy }, origin }: Call,
-    received: readonly ReceivedFile[],
-    also: (files: UploadedFile[]) => Statement[],
-  ): Promise<UploadedFile[]> {
-    return this.#changes.run(tenantId, async () => {
-      const rows = received.map(({ name, mimeType, size, hash }) => ({
-        id: randomUUID(),
-        name,
-        mime_type: mimeType,
-        size,
-        hash,
-        created_by: createdBy,
-        created_at: this.#now(),
-      }));
-      for (const { path, hash } of received) {
-        const target = this.#storage.layout.object(tenantId, hash);
-        await mkdir(dirname(target), { recursive: true });
-        // Also if the content exists: it may be damaged.
-        await rename(path, target);
-      }
-      const files = rows.map(toUploadedFile);
-      const insertions = rows.flatMap((row) => [...insertion(row), uploadEntry(origin, row)]);
-      await this.#storage.transact({ kind: "registry", tenantId }, [...insertions, ...also(files)]);
+  async add(tenantId: string, origin: Origin, local: readonly LocalFile[], also: (files: UploadedFile[]) => Statement[]) {
+    const counted = local.filter(({ quota }) => quota === "counted");
+    const bytes = counted.reduce((sum, { size }) => sum + size, 0);
+    const commit = counted.length > 0 ? await this.quota.admit(tenantId, bytes) : (all: Statement[]) => this.transact(tenantId, all);
+    return this.objects.add(tenantId, local, async () => {
+      const added = local.map((file) => newRow(file, this.#now()));
+      const files = added.map(rows.toUploadedFile);
+      await commit([...added.flatMap((row) => rows.insertion(origin, row)), ...also(files)]);
       return files;
     });
   }
 
-  /** Returns a file; null if it does not exist or was deleted. */
-  async find(tenantId: string, fileId: string): Promise<UploadedFile | null> {
-    const [row] = await this.#query(tenantId, "id = ?", [fileId.toLowerCase()], 1);
-    return row === undefined ? null : toUploadedFile(row);
+  /**
+   * Stores content of any size that the gateway has produced or imported. A file that expires does not count against the quota. If a file
+   * has the given ID already, stores nothing and returns that file, so that a job can be repeated.
+   *
+   * @param content a stream, or a local file, which is removed once it is stored
+   * @throws GatewayError QUOTA_EXCEEDED, OBJECTS_UNAVAILABLE
+   */
+  async store(
+    tenantId: string,
+    origin: Origin,
+    content: AsyncIterable<Uint8Array> | { readonly path: string },
+    file: NewFile,
+    also: (file: UploadedFile) => Statement[] = () => [],
+  ): Promise<UploadedFile> {
+    const [existing] = file.id === undefined ? [] : await this.rows(tenantId, hasId(file.id), 1);
+    const add = async (path: string, summary: ContentSummary) => {
+      const quota = file.expiresAt === undefined ? "counted" : "exempt";
+      const local = { ...file, ...summary.facts(file.mimeType), name: cleanFileName(file.name), path, isKept: true, quota } as const;
+      const [added] = await this.add(tenantId, origin, [local], (files) => files.flatMap((one) => also(one)));
+      return added as UploadedFile;
+    };
+    if (Symbol.asyncIterator in content) {
+      if (existing !== undefined) return rows.toUploadedFile(existing);
+      return this.objects.withTemporaryPath(async (path) => add(path, await writeFile(path, content)));
+    }
+    const stored = existing ? rows.toUploadedFile(existing) : await add(content.path, await ContentSummary.ofFile(content.path));
+    await rm(content.path, { force: true });
+    return stored;
   }
 
-  /** Returns a file for a prompt; null if it does not exist or was deleted. From then on it is kept until somebody deletes it. */
+  /** Returns a file; null if it does not exist or was deleted. @param userId hides the private files of others */
+  async find(tenantId: string, fileId: string, userId?: string): Promise<UploadedFile | null> {
+    const row = await this.row(tenantId, fileId, userId);
+    return row?.deleted_at === null ? rows.toUploadedFile(row) : null;
+  }
+
+  /** Returns the row of a file that exists or can be restored. @param userId hides the private files of others */
+  async row(tenantId: string, fileId: string, userId?: string): Promise<rows.FileRow | null> {
+    const visible = userId === undefined ? [] : [rows.isVisibleTo(userId)];
+    const [row = null] = await this.rows(tenantId, rows.allOf(hasId(fileId), rows.isPresent(this.#now()), ...visible), 1);
+    return row;
+  }
+
+  /** Returns a file for a prompt; null if it does not exist, was deleted or is private. From then on it is kept until it is deleted. */
   async use(tenantId: string, fileId: string): Promise<UploadedFile | null> {
-    const [row] = await this.#query(tenantId, "id = ?", [fileId.toLowerCase()], 1);
-    if (row === undefined) return null;
+    const row = await this.row(tenantId, fileId);
+    if (row?.deleted_at !== null || row.is_private) return null;
     if (row.used_at === null) {
-      const sql = "UPDATE files SET used_at = ? WHERE number = ? AND used_at IS NULL";
-      await this.#storage.transact({ kind: "registry", tenantId }, [{ sql, params: [this.#now(), row.number] }]);
+      await this.transact(tenantId, [{ sql: `UPDATE files SET ${rows.MARK_USED} WHERE id = ?`, params: [this.#now(), row.id] }]);
     }
-    return toUploadedFile(row);
+    return rows.toUploadedFile(row);
   }
 
   /**
    * Returns files, newest first.
    *
    * @param before `number` of the last file of the previous page
+   * @param which files that are neither deleted nor private by default
    */
-  async list(tenantId: string, before: number, limit: number): Promise<{ number: number; file: UploadedFile }[]> {
-    const rows = await this.#query(tenantId, "number < ?", [before], limit);
-    return rows.map((row) => ({ number: row.number, file: toUploadedFile(row) }));
+  async list(
+    tenantId: string,
+    before: number,
+    limit: number,
+    which = rows.allOf(["deleted_at IS NULL"], rows.isVisibleTo(null)),
+  ): Promise<{ number: number; file: UploadedFile }[]> {
+    const found = await this.rows(tenantId, rows.allOf(["number < ?", before], rows.isPresent(this.#now()), which), limit);
+    return found.map((row) => ({ number: row.number, file: rows.toUploadedFile(row) }));
   }
 
-  /** Deletes a file. Its content is removed after some days. */
-  async delete({ membership: { tenantId }, origin }: Call, file: UploadedFile): Promise<void> {
-    await this.#storage.transact({ kind: "registry", tenantId }, this.#deletion(origin, file));
+  usage(tenantId: string): Promise<FileUsage> {
+    return this.quota.usage(tenantId);
   }
 
-  /** Returns the path of the content of a file. */
-  pathOf(tenantId: string, { hash }: Pick<UploadedFile, "hash">): string {
-    return this.#storage.layout.object(tenantId, hash);
+  /** Deletes a file. It can be restored for some days. */
+  async delete(tenantId: string, origin: Origin, row: rows.FileRow): Promise<void> {
+    await this.transact(tenantId, rows.deletion(origin, row, this.#now()));
   }
 
-  /** Reads the content of a file, or a part of it. Opens the file only when it is read. */
-  async *read(tenantId: string, file: UploadedFile, range?: ByteRange): AsyncGenerator<Uint8Array> {
-    if (file.size === 0) return;
-    yield* createReadStream(this.pathOf(tenantId, file), range === undefined ? {} : { start: range.first, end: range.last });
+  /** Removes a file permanently, and its content unless another file has it. */
+  async purge(tenantId: string, origin: Origin, row: rows.FileRow): Promise<void> {
+    await this.transact(tenantId, rows.purge(origin, row, this.#now()));
+    await this.objects.release(tenantId, row.hash);
+  }
+
+  /**
+   * Restores a file if it is deleted. Returns its new row.
+   *
+   * @param also returns further statements of the same transaction
+   * @throws GatewayError FILE_NOT_FOUND if it was removed in the meantime
+   */
+  async restore(tenantId: string, origin: Origin, row: rows.FileRow, also: (row: rows.FileRow) => Statement[]): Promise<rows.FileRow> {
+    if (row.deleted_at === null) return row;
+    const now = Math.max(this.#now(), row.created_at + 1);
+    const restored = { ...row, deleted_at: null, used_at: row.used_at ?? now };
+    await this.transact(tenantId, [...rows.restoration(origin, row, now), ...also(restored)]).catch((error: unknown) => {
+      throw error instanceof StorageError && error.failure === "condition" ? fileNotFound() : error;
+    });
+    return restored;
+  }
+
+  /** Reads the content of a file, or a part of it. Opens it only when it is read. @throws GatewayError OBJECTS_UNAVAILABLE */
+  async *read(tenantId: string, { hash }: Pick<UploadedFile, "hash">, range?: ByteRange): AsyncGenerator<Uint8Array> {
+    yield* await this.objects.open(tenantId, hash, { range });
+  }
+
+  /** Calls a function with the path of a local file that has the content of a file. The function must not change it. */
+  withLocalFile<T>(tenantId: string, { hash }: Pick<UploadedFile, "hash">, use: (path: string) => Promise<T>): Promise<T> {
+    return this.objects.withLocalFile(tenantId, hash, use);
+  }
+
+  /** Removes the content of all files of a tenant, and returns the number of objects. Needs no registry, and can be repeated. */
+  async removeTenant(tenantId: string): Promise<number> {
+    await rm(this.#storage.layout.uploads(tenantId), { recursive: true, force: true });
+    return this.objects.removeAll(tenantId);
   }
 
   /** Removes what an earlier process was receiving. Call it before the first upload. */
@@ -142,72 +207,52 @@ export class Uploads {
     await rm(this.#storage.layout.incoming, { recursive: true, force: true });
   }
 
-  /** Sweeps all tenants. Logs failures. */
-  async sweepAll(): Promise<void> {
-    for (const tenantId of await namesIn(this.#storage.layout.tenants)) {
-      await this.sweep(tenantId).catch((error: unknown) => this.#warn(tenantId, "", "removing deleted files failed", error));
-    }
+  /** Returns rows in any state, newest first. */
+  rows(tenantId: string, [condition, ...params]: rows.Condition, limit: number): Promise<rows.FileRow[]> {
+    const sql = `SELECT * FROM files WHERE ${condition} ORDER BY number DESC LIMIT ?`;
+    return this.#storage.query<rows.FileRow>({ kind: "registry", tenantId }, sql, [...params, limit]);
   }
 
-  /** Deletes files that no prompt has used for long. Removes files that were deleted long ago, and content without a file. */
-  async sweep(tenantId: string): Promise<void> {
-    const { layout } = this.#storage;
-    const registry = { kind: "registry", tenantId } as const;
-    await this.#changes.run(tenantId, async () => {
-      const unused = await this.#query(tenantId, `${UNUSED} AND created_at < ?`, [this.#now() - LIMITS.unusedUploadTime], SWEPT_FILES);
-      await this.#storage.transact(registry, [
-        ...unused.flatMap((row) => this.#deletion(BY_GATEWAY, toUploadedFile(row), UNUSED)),
-        { sql: "DELETE FROM files WHERE deleted_at < ?", params: [this.#now() - KEPT_MS] },
-        { sql: "DELETE FROM objects WHERE hash NOT IN (SELECT hash FROM files)", params: [] },
-      ]);
-      const rows = await this.#storage.query<{ hash: string }>(registry, "SELECT hash FROM objects", []);
-      const used = new Set(rows.map(({ hash }) => hash));
-      for (const folder of await namesIn(layout.objects(tenantId))) {
-        for (const hash of await namesIn(join(layout.objects(tenantId), folder))) {
-          const path = layout.object(tenantId, hash);
-          if (!used.has(hash) && this.#now() - (await stat(path)).ctimeMs > ORPHANED_MS) await rm(path);
-        }
-      }
-    });
-  }
-
-  /** Returns the statements that delete a file. @param condition further condition under which it is deleted */
-  #deletion(origin: Origin, { id, mimeType, size, hash }: UploadedFile, condition = "TRUE"): Statement[] {
-    const before = { mimeType, size, hash };
-    return [
-      { sql: `UPDATE files SET deleted_at = ? WHERE id = ? AND deleted_at IS NULL AND ${condition}`, params: [this.#now(), id] },
-      journalEntry(origin, { type: "file.deleted", subject: `files/${id}`, data: {}, before, after: null }),
-    ];
-  }
-
-  async #query(tenantId: string, condition: string, params: (string | number)[], limit: number): Promise<FileRow[]> {
-    const sql = `SELECT * FROM files WHERE ${condition} AND deleted_at IS NULL ORDER BY number DESC LIMIT ?`;
-    return this.#storage.query<FileRow>({ kind: "registry", tenantId }, sql, [...params, limit]);
+  /** Runs statements in the registry of a tenant. */
+  async transact(tenantId: string, statements: readonly Statement[]): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, statements);
   }
 }
 
-function insertion({ id, name, mime_type, size, hash, created_by, created_at }: NewRow): Statement[] {
-  return [
-    { sql: "INSERT OR IGNORE INTO objects (hash, size) VALUES (?, ?)", params: [hash, size] },
-    {
-      sql: "INSERT INTO files (id, name, mime_type, size, hash, created_by, created_at) VALUES (?, ?, ?, ?, ?, ?, ?)",
-      params: [id, name, mime_type, size, hash, created_by, created_at],
-    },
-  ];
+export function fileNotFound(): GatewayError {
+  return new GatewayError("FILE_NOT_FOUND", "File not found.");
 }
 
-function uploadEntry(origin: Origin, { id, mime_type: mimeType, size, hash }: NewRow): Statement {
-  const data = { mimeType, size, hash };
-  return journalEntry(origin, { type: "file.uploaded", subject: `files/${id}`, data, before: null, after: data });
+function hasId(fileId: string): rows.Condition {
+  return ["id = ?", fileId.toLowerCase()];
 }
 
-function toUploadedFile({ id, name, mime_type, size, hash, created_by, created_at }: NewRow): UploadedFile {
-  return { id, name, mimeType: mime_type, size, hash, createdBy: created_by, createdAt: new Date(created_at).toISOString() };
+function newRow(file: LocalFile, now: number): rows.NewFileRow {
+  const { id = randomUUID(), name, mimeType, size, hash, createdBy, createdAt = now, expiresAt = null } = file;
+  return {
+    id: id.toLowerCase(),
+    name,
+    mime_type: mimeType,
+    size,
+    hash,
+    created_by: createdBy,
+    created_at: createdAt,
+    used_at: file.isKept ? createdAt : null,
+    deleted_at: null,
+    expires_at: expiresAt,
+    is_private: file.isPrivate ? 1 : 0,
+    is_counted: file.quota === "exempt" ? 0 : 1,
+  };
 }
 
-async function namesIn(folder: string): Promise<string[]> {
-  return readdir(folder).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return [];
-    throw error;
-  });
+/** Writes a stream to a new file. Errors of the stream pass unchanged. */
+async function writeFile(path: string, content: AsyncIterable<Uint8Array>): Promise<ContentSummary> {
+  const summary = new ContentSummary();
+  const file = await open(path, "wx");
+  try {
+    for await (const piece of content) await summary.write(file, piece).catch((error: unknown) => Promise.reject(toStorageError(error)));
+  } finally {
+    await file.close();
+  }
+  return summary;
 }

@@ -103,6 +103,15 @@ enum ErrorCode {
   /** The requested range begins after the end of the file. `Content-Range` contains its size. Only over REST. */
   @httpStatus(416) @rpcCode(-32013) RANGE_NOT_SATISFIABLE,
 
+  /** The files of the tenant would exceed its quota. Delete files permanently, or raise the setting `files.quotaBytes`. */
+  @httpStatus(413) @rpcCode(-32014) QUOTA_EXCEEDED,
+
+  /** The bytes of a resumable upload have another content type than the tus protocol requires. Only over REST. */
+  @httpStatus(415) @rpcCode(-32015) UNSUPPORTED_MEDIA_TYPE,
+
+  /** The store with the content of uploaded files is unavailable. */
+  @httpStatus(503) @rpcCode(-32016) @retryable OBJECTS_UNAVAILABLE,
+
   /** The turn queue of the session is full. It holds at most `queuedTurns` turns. */
   @httpStatus(409) @rpcCode(-32025) @retryable QUEUE_FULL,
 

@@ -72,7 +72,19 @@ enum Limit {
   @unit("bytes") fileBytes: 4194304,
 
   /** Maximum size of an uploaded file. */
-  @unit("bytes") uploadBytes: 104857600,
+  @unit("bytes") uploadBytes: 1073741824,
+
+  /** Maximum total size of the files in one form. */
+  @unit("bytes") uploadFormBytes: 2147483648,
+
+  /** Maximum size of a resumable upload that is the archive of an import. */
+  @unit("bytes") importUploadBytes: 53687091200,
+
+  /** Time after its last data at which an unfinished resumable upload is discarded. */
+  @unit("ms") resumableUploadTime: 86400000,
+
+  /** Time for which a deleted file can be restored. */
+  @unit("ms") deletedFileTime: 604800000,
 
   /** Maximum number of files in an upload. */
   @unit("files") uploadedFiles: 20,

@@ -13,4 +13,16 @@ enum UploadRules {
 
   /** A turn with a `fileId` shows the file in `turn_started`, and it remains when the upload is deleted. */
   `REST-UPLOAD-3`,
+
+  /** A resumable upload accepts bytes only at its offset and only from the user who began it, and becomes a file with its last byte. */
+  `REST-UPLOAD-4`,
+
+  /** A signed link returns the file without a token, until the file is deleted. A link that was altered returns nothing. */
+  `REST-UPLOAD-5`,
+
+  /** A deleted file can be restored with its content, unless it was deleted permanently. */
+  `REST-UPLOAD-6`,
+
+  /** Files, deleted files and unfinished uploads together never grow beyond the quota of the tenant. */
+  `REST-UPLOAD-7`,
 }

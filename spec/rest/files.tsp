@@ -28,6 +28,12 @@ model UploadedFile {
 
   /** Time of the upload. */
   createdAt: Instant;
+
+  /** Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it. */
+  expiresAt?: Instant;
+
+  /** Time at which the file was deleted. Present only in the list of deleted files. */
+  deletedAt?: Instant;
 }
 
 /** Result of an upload: the file and, if the request had several, the others in `items`. */
@@ -40,6 +46,53 @@ model Upload {
 
 /** A page of the tenant's uploaded files, newest first. */
 model UploadedFilePage is Page<UploadedFile>;
+
+/** Storage that the files of the tenant use. All sizes are in bytes. */
+model FileUsage {
+  /** Maximum of `usedBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less. */
+  quotaBytes: Count;
+
+  /** Size of all files, including deleted files and unfinished uploads. Archives of exports are not counted. */
+  usedBytes: Count;
+
+  /** Part of `usedBytes` for deleted files that can still be restored. */
+  deletedBytes: Count;
+
+  /** Part of `usedBytes` that is reserved for unfinished resumable uploads. */
+  reservedBytes: Count;
+
+  /** Number of counted files, without deleted ones. */
+  files: Count;
+}
+
+/** Request body for signing a link. */
+model NewFileLink {
+  /** Time for which the link is valid, in seconds. */
+  @minValue(60)
+  @maxValue(3600)
+  expiresInSeconds?: safeint = 300;
+}
+
+/** A link by which anybody can download a file without a token. */
+model FileLink {
+  /** URL of the content. Treat it as a secret. */
+  url: string;
+
+  /** Time at which the link stops working. */
+  expiresAt: Instant;
+}
+
+/** Headers that request a part of a file. */
+model RangeRequest {
+  /**
+   * Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
+   * `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
+   */
+  @header("Range") range?: string;
+
+  /** Ignore `Range` unless the file has this `ETag`. */
+  @header("If-Range") ifRange?: string;
+}
 
 /** The content of a file. Its media type is the file's. */
 model FileBytes {
@@ -90,18 +143,34 @@ interface Files {
   /** Lists the tenant's uploaded files, newest first. */
   @get
   @permission(Permission.fileRead)
-  list(...PageRequest): UploadedFilePage | Problem;
+  list(
+    ...PageRequest,
+
+    /** List the deleted files that the caller can restore instead. */
+    @query deleted?: boolean = false,
+  ): UploadedFilePage | Problem;
+
+  /** Returns the tenant's quota for files, and how much of it is used. */
+  @get
+  @route("/usage")
+  @permission(Permission.fileRead)
+  usage(): FileUsage | Problem;
 
   /**
    * Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
-   * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`. If the
-   * request fails or is cut off, nothing is stored. A file that no prompt has used is deleted `unusedUploadTime` after its upload.
+   * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
+   * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
+   * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
    */
   @post
   @permission(Permission.fileWrite)
-  @raises(ErrorCode.FILE_TOO_LARGE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.FILE_TOO_LARGE, ErrorCode.QUOTA_EXCEEDED, ErrorCode.OBJECTS_UNAVAILABLE, ErrorCode.CONFLICT)
   create(
     ...IdempotentRequest,
+
+    /** Keep the files until somebody deletes them, even if no prompt uses them. */
+    @query keep?: boolean = false,
+
     @header contentType: "multipart/form-data",
 
     @multipartBody body: {
@@ -118,14 +187,31 @@ interface Files {
   read(@path fileId: FileId): Versioned<UploadedFile> | NotModified | Problem;
 
   /**
-   * Deletes an uploaded file. Deleting a file of another user requires `file:manage`. Sessions keep their own copies of the files that
-   * were sent with their prompts, also in queued turns.
+   * Deletes an uploaded file. It can be restored for `deletedFileTime`, and counts against the quota until then. Deleting a file of
+   * another user requires `file:manage`. Sessions keep their own copies of the files that were sent with their prompts, also in queued
+   * turns.
    */
   @delete
   @route("/{fileId}")
   @permission(Permission.fileWrite)
   @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
-  delete(@path fileId: FileId, ...VersionedRequest): Deleted | Problem;
+  delete(
+    @path fileId: FileId,
+    ...VersionedRequest,
+
+    /** Remove the file at once and free its quota, also if it is deleted already. It cannot be restored. */
+    @query permanent?: boolean = false,
+  ): Deleted | Problem;
+
+  /**
+   * Restores a deleted file. It then stays until somebody deletes it again. Restoring a file of another user requires `file:manage`. A
+   * file that is not deleted stays unchanged.
+   */
+  @post
+  @route("/{fileId}/restore")
+  @permission(Permission.fileWrite)
+  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.CONFLICT)
+  restore(@path fileId: FileId, ...IdempotentRequest): Versioned<UploadedFile> | Problem;
 
   /**
    * Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it.
@@ -133,17 +219,35 @@ interface Files {
   @get
   @route("/{fileId}/content")
   @permission(Permission.fileRead)
-  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.RANGE_NOT_SATISFIABLE)
+  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.RANGE_NOT_SATISFIABLE, ErrorCode.OBJECTS_UNAVAILABLE)
+  content(@path fileId: FileId, ...RangeRequest): FileBytes | PartOfFileBytes | NotModified | Problem;
+
+  /**
+   * Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
+   * deleted, and when the caller may no longer read the file.
+   */
+  @post
+  @route("/{fileId}/sign")
+  @permission(Permission.fileRead)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.FILE_NOT_FOUND)
+  sign(@path fileId: FileId, @body body: NewFileLink): FileLink | Problem;
+}
+
+@route("/api/v1/links")
+@tag("Files")
+@useAuth(NoAuth)
+interface FileLinks {
+  /**
+   * Downloads a file by a signed link. Fails with `FORBIDDEN` if the link is invalid or has expired, or if its signer may no longer read
+   * the file.
+   */
+  @get
+  @route("/{token}")
+  @raises(ErrorCode.FORBIDDEN, ErrorCode.FILE_NOT_FOUND, ErrorCode.RANGE_NOT_SATISFIABLE, ErrorCode.OBJECTS_UNAVAILABLE)
   content(
-    @path fileId: FileId,
+    /** Signed part of the link. */
+    @path token: string,
 
-    /**
-     * Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
-     * `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
-     */
-    @header("Range") range?: string,
-
-    /** Ignore `Range` unless the file has this `ETag`. */
-    @header("If-Range") ifRange?: string,
+    ...RangeRequest,
   ): FileBytes | PartOfFileBytes | NotModified | Problem;
 }

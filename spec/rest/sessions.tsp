@@ -245,7 +245,7 @@ interface Sessions {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
-    ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.FILE_NOT_FOUND, ErrorCode.QUEUE_FULL,
+    ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.FILE_NOT_FOUND, ErrorCode.OBJECTS_UNAVAILABLE, ErrorCode.QUEUE_FULL,
     ErrorCode.INSUFFICIENT_CREDITS, ErrorCode.CONFLICT
   )
   runTurn(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewTurn): Accepted<TurnReceipt> | Problem;

@@ -18,6 +18,8 @@ const OTHERS: Readonly<Record<string, string>> = {
   hash: "0".repeat(64),
   turnId: UNKNOWN,
   fileId: UNKNOWN,
+  uploadId: UNKNOWN,
+  token: "none",
   skillId: UNKNOWN,
   jobId: UNKNOWN,
   itemId: UNKNOWN,
@@ -80,6 +82,7 @@ const BODIES: Readonly<Record<string, Json>> = {
   NewSessionPullRequest: { title: "Changed" },
   NewIntegration: { token: "changed" },
   NewSignInProvider: { issuer: "https://issuer.invalid", clientId: "changed", clientSecret: "changed" },
+  NewFileLink: {},
   SkillScope: {},
   JobRetry: { type: "test.changed" },
   NewCredential: { value: "changed" },
@@ -104,11 +107,12 @@ export async function callEndpoint(
 ): Promise<HttpResponse> {
   const filled = path.replaceAll(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(place[name as keyof PathIds] ?? OTHERS[name] ?? ""));
   const query = parameters.filter(({ in: where, required }) => where === "query" && required).map(({ wireName }) => `${wireName}=a.txt`);
+  const counts = parameters.filter(({ in: where, required }) => where === "header" && required).map(({ wireName }) => [wireName, "1"]);
   return context.request({
     method,
     path: query.length === 0 ? filled : `${filled}?${query.join("&")}`,
     as,
-    headers,
+    headers: { ...Object.fromEntries(counts), ...headers },
     ...(body === null ? {} : { body: bodyOf(body.$ref ?? "") }),
   });
 }

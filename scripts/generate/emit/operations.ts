@@ -66,7 +66,7 @@ ${operationsOf(protocol, resource)
   );
   return sourceFile(
     sourceOf(protocol, "spec/rest/*.tsp"),
-    `import type { ByteStream${protocol.operations.some(({ takesFiles }) => takesFiles) ? ", ReceivedFile" : ""} } from "../runtime/operation-types.ts";\nimport type { WithDefaults } from "../runtime/handler-types.ts";`,
+    `import type { ${runtimeTypes(protocol).join(", ")} } from "../runtime/operation-types.ts";\nimport type { WithDefaults } from "../runtime/handler-types.ts";`,
     importedTypes(used.filter((name) => stored.has(name)).map(storedName), "./stored-types.ts"),
     importedTypes(
       used.filter((name) => !stored.has(name)),
@@ -92,6 +92,14 @@ export function emitPaths(protocol: ProtocolModel): string {
   );
 }
 
+function runtimeTypes({ operations }: ProtocolModel): string[] {
+  return [
+    "ByteStream",
+    ...(operations.some(({ takesBytes }) => takesBytes) ? ["ReceivedBytes"] : []),
+    ...(operations.some(({ takesFiles }) => takesFiles) ? ["ReceivedFile"] : []),
+  ];
+}
+
 function importedTypes(names: string[], module: string): string {
   return names.length === 0 ? "" : `import type {\n${names.map((name) => `  ${name},\n`).join("")}} from ${literal(module)};`;
 }
@@ -114,6 +122,7 @@ function inputType(protocol: ProtocolModel, operation: OperationModel): string {
     fields.push(`  body: ${receivedType(name, protocol.$defs[name] ?? {})};\n`);
   }
   if (operation.takesFiles) fields.push("  /** The files of the form. */\n  body: readonly ReceivedFile[];\n");
+  if (operation.takesBytes) fields.push("  body: ReceivedBytes;\n");
   return fields.length === 0
     ? `export type ${operationName(operation)}Input = Record<string, never>;`
     : `export interface ${operationName(operation)}Input {\n${fields.join("")}}`;

@@ -71,6 +71,7 @@ function inputType(operation: OperationModel): string {
     fields.push(
       "  /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */\n  readonly body: RestFiles;\n",
     );
+  if (operation.takesBytes) fields.push("  readonly body: Blob;\n");
   const name = inputName(operation);
   return fields.length === 0 ? `export type ${name} = Record<never, never>;` : `export interface ${name} {\n${fields.join("")}}`;
 }
@@ -118,6 +119,7 @@ function routeOf(operation: OperationModel): object {
     path: operation.path,
     body: bodyOf(operation).kind,
     ...(operation.takesFiles ? { takesFiles: true } : {}),
+    ...(operation.takesBytes ? { takesBytes: operation.takesBytes } : {}),
     ...(query.length === 0 ? {} : { query }),
     ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers) }),
     ...(expected.length === 0 ? {} : { expected }),

@@ -48,6 +48,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       doc: "The body is a form with files.",
       of: ({ takesFiles = false }) => String(takesFiles),
     },
+    {
+      name: "takesBytes",
+      type: "boolean",
+      doc: "The body is a stream of bytes, which the handler reads.",
+      of: ({ takesBytes }) => String(takesBytes !== undefined),
+    },
   ];
 }
 

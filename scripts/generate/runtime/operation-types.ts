@@ -16,6 +16,13 @@ export interface OperationResult {
   readonly body?: unknown;
 }
 
+/** A request body that is a stream of bytes. */
+export interface ReceivedBytes {
+  /** The `Content-Type` header, unchecked. */
+  readonly contentType: string | undefined;
+  readonly bytes: AsyncIterable<Uint8Array>;
+}
+
 /** A file received in a form. */
 export interface ReceivedFile {
   /** File name, without folders and control characters. */

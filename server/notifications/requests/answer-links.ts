@@ -1,6 +1,5 @@
-import { hkdfSync } from "node:crypto";
-import { errors, jwtVerify, SignJWT } from "jose";
-import type { EncryptionKey, EncryptionKeys } from "../../security/encryption-keys.ts";
+import type { EncryptionKeys } from "../../security/encryption-keys.ts";
+import { SignedTokens } from "../../security/signed-tokens.ts";
 
 /** The notification that a link answers. It belongs to one person, and is about one request. */
 export interface AnswerTarget {
@@ -8,55 +7,26 @@ export interface AnswerTarget {
   readonly itemId: string;
 }
 
-const ALGORITHM = "HS256";
-const AUDIENCE = "answer";
-const KEY_BYTES = 32;
 /** Time for which a link is valid, in seconds. */
 const VALID_SECONDS = 24 * 60 * 60;
 
 /** Signs the links by which people answer a question without signing in. */
 export class AnswerLinks {
-  readonly #keys: Pick<EncryptionKeys, "current" | "find">;
-  readonly #now: () => number;
+  readonly #tokens: SignedTokens<AnswerTarget>;
 
   /** @param now returns the time in Unix milliseconds */
   constructor(keys: Pick<EncryptionKeys, "current" | "find">, now: () => number) {
-    this.#keys = keys;
-    this.#now = now;
+    this.#tokens = new SignedTokens("answer", keys, now);
   }
 
   /** Returns the token of a link. */
   async sign({ tenantId, itemId }: AnswerTarget): Promise<string> {
-    const key = await this.#keys.current();
-    const expiresAt = Math.floor(this.#now() / 1000) + VALID_SECONDS;
-    return new SignJWT({ tenantId, itemId })
-      .setProtectedHeader({ alg: ALGORITHM, kid: key.id })
-      .setAudience(AUDIENCE)
-      .setExpirationTime(expiresAt)
-      .sign(signingKey(key));
+    return (await this.#tokens.sign({ tenantId, itemId }, VALID_SECONDS)).token;
   }
 
   /** Returns what a link answers; null if the token is invalid or has expired. */
   async read(token: string): Promise<AnswerTarget | null> {
-    const keyOf = async ({ kid = "" }: { readonly kid?: string | undefined }) => {
-      const key = await this.#keys.find(kid);
-      if (key === null) throw new errors.JWSInvalid("The key is unknown.");
-      return signingKey(key);
-    };
-    try {
-      const { payload } = await jwtVerify<AnswerTarget>(token, keyOf, {
-        algorithms: [ALGORITHM],
-        audience: AUDIENCE,
-        currentDate: new Date(this.#now()),
-      });
-      return { tenantId: payload.tenantId, itemId: payload.itemId };
-    } catch (error) {
-      if (error instanceof errors.JOSEError) return null;
-      throw error;
-    }
+    const claims = await this.#tokens.read(token);
+    return claims === null ? null : { tenantId: claims.tenantId, itemId: claims.itemId };
   }
-}
-
-function signingKey({ value }: EncryptionKey): Uint8Array {
-  return new Uint8Array(hkdfSync("sha256", Buffer.from(value, "base64"), "", "diminuendo/answer-links", KEY_BYTES));
 }

@@ -15,6 +15,18 @@ model FileEntries {
 
   /** An uploaded file was deleted. */
   `file.deleted`: {};
+
+  /** A deleted file was restored. */
+  `file.restored`: {};
+
+  /** A deleted file was removed permanently, or a file has expired. */
+  `file.purged`: {};
+
+  /** A link to a file was signed. */
+  `file.signed`: {
+    /** Time at which the link stops working. */
+    expiresAt: Instant;
+  };
 }
 
 /** Entries about credits. Their subject is the session, `sessions/{sessionId}`. */

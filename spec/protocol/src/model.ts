@@ -199,6 +199,8 @@ export interface OperationModel {
   body: JsonSchema | null;
   /** True if the body is a form with files (`multipart/form-data`). */
   takesFiles?: true;
+  /** Media type of a body that is a stream of bytes. */
+  takesBytes?: string;
   responses: ResponseModel[];
   /** Error codes that it can fail with, in the order of their table. Empty if the spec lists none. */
   errors: string[];

@@ -50,8 +50,10 @@ function bodyModel(
   schemas: SchemaWriter,
   body: HttpOperation["parameters"]["body"],
   visibility: Visibility,
-): Pick<OperationModel, "body" | "takesFiles"> {
+): Pick<OperationModel, "body" | "takesFiles" | "takesBytes"> {
   if (body?.bodyKind === "multipart") return { body: null, takesFiles: true };
+  const [mediaType] = body?.contentTypes ?? [];
+  if (mediaType?.endsWith("octet-stream")) return { body: null, takesBytes: mediaType };
   return { body: body ? schemas.receivedSchema(body.type, visibility) : null };
 }
 

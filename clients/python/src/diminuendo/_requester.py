@@ -75,6 +75,9 @@ class Request:
     headers: Mapping[str, Any] = field(default_factory=dict)
     body: Mapping[str, Any] | None = None
     files: Sequence[FileUpload] | None = None
+    data: bytes | None = None
+    """A body that is not JSON."""
+    media_type: str = "application/json"
 
     @property
     def target(self) -> str:
@@ -83,8 +86,8 @@ class Request:
 
     @property
     def content(self) -> bytes | None:
-        """The body as JSON."""
-        return None if self.body is None else json.dumps(self.body, ensure_ascii=False, allow_nan=False).encode()
+        """The body, unless it is a form."""
+        return self.data if self.body is None else json.dumps(self.body, ensure_ascii=False, allow_nan=False).encode()
 
     @property
     def size(self) -> int:

@@ -81,6 +81,12 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   FILE_TOO_LARGE: { status: 413, retryable: false },
   /** The requested range begins after the end of the file. `Content-Range` contains its size. Only over REST. */
   RANGE_NOT_SATISFIABLE: { status: 416, retryable: false },
+  /** The files of the tenant would exceed its quota. Delete files permanently, or raise the setting `files.quotaBytes`. */
+  QUOTA_EXCEEDED: { status: 413, retryable: false },
+  /** The bytes of a resumable upload have another content type than the tus protocol requires. Only over REST. */
+  UNSUPPORTED_MEDIA_TYPE: { status: 415, retryable: false },
+  /** The store with the content of uploaded files is unavailable. */
+  OBJECTS_UNAVAILABLE: { status: 503, retryable: true },
   /** The turn queue of the session is full. It holds at most `queuedTurns` turns. */
   QUEUE_FULL: { status: 409, retryable: true },
   /** The turn is not queued. It may have started, ended or been withdrawn already. */

@@ -48,7 +48,9 @@ import type {
   FileId,
   FileIteration,
   FileIterationPage,
+  FileLink,
   FilePage,
+  FileUsage,
   FileVersion,
   Fork,
   GithubBranch,
@@ -99,6 +101,7 @@ import type {
   NewAutomation,
   NewCredential,
   NewDevice,
+  NewFileLink,
   NewGithubComment,
   NewGithubIssue,
   NewGithubPullRequest,
@@ -130,6 +133,8 @@ import type {
   RecordedRunPage,
   RepositoryName,
   RepositoryOwner,
+  ResumableUpload,
+  ResumableUploadPage,
   RetriedJobs,
   Rewind,
   RoleDefinition,
@@ -491,7 +496,11 @@ export interface FilesListParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
+  /** List the deleted files that the caller can restore instead. */
+  readonly deleted?: boolean;
 }
+
+export type FilesUsageParams = Record<never, never>;
 
 export interface FilesCreateParams {
   /**
@@ -500,6 +509,8 @@ export interface FilesCreateParams {
    * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
+  /** Keep the files until somebody deletes them, even if no prompt uses them. */
+  readonly keep?: boolean;
   /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */
   readonly body: RestFiles;
 }
@@ -514,6 +525,18 @@ export interface FilesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /** Remove the file at once and free its quota, also if it is deleted already. It cannot be restored. */
+  readonly permanent?: boolean;
+}
+
+export interface FilesRestoreParams {
+  readonly fileId: FileId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface FilesContentParams {
@@ -525,6 +548,70 @@ export interface FilesContentParams {
   readonly range?: string;
   /** Ignore `Range` unless the file has this `ETag`. */
   readonly ifRange?: string;
+}
+
+export interface FilesSignParams {
+  readonly fileId: FileId;
+  readonly body: NewFileLink;
+}
+
+export interface FileLinksContentParams {
+  /** Signed part of the link. */
+  readonly token: string;
+  /**
+   * Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
+   * `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
+   */
+  readonly range?: string;
+  /** Ignore `Range` unless the file has this `ETag`. */
+  readonly ifRange?: string;
+}
+
+export interface UploadsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface UploadsCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  readonly tusResumable?: string;
+  /** Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import. */
+  readonly uploadLength: Count;
+  /**
+   * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
+   * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
+   * no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+   */
+  readonly uploadMetadata?: string;
+}
+
+export interface UploadsReadParams {
+  readonly uploadId: FileId;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  readonly tusResumable?: string;
+}
+
+export interface UploadsAppendParams {
+  readonly uploadId: FileId;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  readonly tusResumable?: string;
+  /** Position of the first byte of the body. Fails with `CONFLICT` unless it is the offset of the upload. */
+  readonly uploadOffset: Count;
+  readonly body: Blob;
+}
+
+export interface UploadsDeleteParams {
+  readonly uploadId: FileId;
+  /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
+  readonly tusResumable?: string;
 }
 
 export interface AgentsListParams {
@@ -1737,18 +1824,28 @@ export class FilesRest {
    * Requires `file:read`. `GET /api/v1/files`.
    */
   list(input: FilesListParams = {}, options?: RequestOptions): RestPages<UploadedFilePage, UploadedFile> {
-    return this.#rest.pages<UploadedFilePage, UploadedFile>({"method":"GET","path":"/api/v1/files","body":"json","query":["limit","cursor"]}, input, options);
+    return this.#rest.pages<UploadedFilePage, UploadedFile>({"method":"GET","path":"/api/v1/files","body":"json","query":["limit","cursor","deleted"]}, input, options);
+  }
+
+  /**
+   * Returns the tenant's quota for files, and how much of it is used.
+   *
+   * Requires `file:read`. `GET /api/v1/files/usage`.
+   */
+  usage(input: FilesUsageParams = {}, options?: RequestOptions): Promise<Answer<FileUsage>> {
+    return this.#rest.request<FileUsage>({"method":"GET","path":"/api/v1/files/usage","body":"json"}, input, options);
   }
 
   /**
    * Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
-   * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`. If the
-   * request fails or is cut off, nothing is stored. A file that no prompt has used is deleted `unusedUploadTime` after its upload.
+   * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
+   * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
+   * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
    *
    * Requires `file:write`. `POST /api/v1/files`.
    */
   create(input: FilesCreateParams, options?: RequestOptions): Promise<Answer<Upload>> {
-    return this.#rest.request<Upload>({"method":"POST","path":"/api/v1/files","body":"json","takesFiles":true,"headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Upload>({"method":"POST","path":"/api/v1/files","body":"json","takesFiles":true,"query":["keep"],"headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -1761,13 +1858,24 @@ export class FilesRest {
   }
 
   /**
-   * Deletes an uploaded file. Deleting a file of another user requires `file:manage`. Sessions keep their own copies of the files that
-   * were sent with their prompts, also in queued turns.
+   * Deletes an uploaded file. It can be restored for `deletedFileTime`, and counts against the quota until then. Deleting a file of
+   * another user requires `file:manage`. Sessions keep their own copies of the files that were sent with their prompts, also in queued
+   * turns.
    *
    * Requires `file:write`. `DELETE /api/v1/files/{fileId}`.
    */
   delete(input: FilesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Restores a deleted file. It then stays until somebody deletes it again. Restoring a file of another user requires `file:manage`. A
+   * file that is not deleted stays unchanged.
+   *
+   * Requires `file:write`. `POST /api/v1/files/{fileId}/restore`.
+   */
+  restore(input: FilesRestoreParams, options?: RequestOptions): Promise<Answer<UploadedFile>> {
+    return this.#rest.request<UploadedFile>({"method":"POST","path":"/api/v1/files/{fileId}/restore","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -1777,6 +1885,89 @@ export class FilesRest {
    */
   content(input: FilesContentParams, options?: RequestOptions): Promise<Answer<Response>> {
     return this.#rest.request<Response>({"method":"GET","path":"/api/v1/files/{fileId}/content","body":"bytes","headers":{"range":"range","ifRange":"if-range"}}, input, options);
+  }
+
+  /**
+   * Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
+   * deleted, and when the caller may no longer read the file.
+   *
+   * Requires `file:read`. `POST /api/v1/files/{fileId}/sign`.
+   */
+  sign(input: FilesSignParams, options?: RequestOptions): Promise<Answer<FileLink>> {
+    return this.#rest.request<FileLink>({"method":"POST","path":"/api/v1/files/{fileId}/sign","body":"json"}, input, options);
+  }
+}
+
+export class FileLinksRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Downloads a file by a signed link. Fails with `FORBIDDEN` if the link is invalid or has expired, or if its signer may no longer read
+   * the file.
+   *
+   * `GET /api/v1/links/{token}`.
+   */
+  content(input: FileLinksContentParams, options?: RequestOptions): Promise<Answer<Response>> {
+    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/links/{token}","body":"bytes","headers":{"range":"range","ifRange":"if-range"}}, input, options);
+  }
+}
+
+export class UploadsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the caller's unfinished uploads, newest first.
+   *
+   * Requires `file:write`. `GET /api/v1/uploads`.
+   */
+  list(input: UploadsListParams = {}, options?: RequestOptions): RestPages<ResumableUploadPage, ResumableUpload> {
+    return this.#rest.pages<ResumableUploadPage, ResumableUpload>({"method":"GET","path":"/api/v1/uploads","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+   * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
+   *
+   * Requires `file:write`. `POST /api/v1/uploads`.
+   */
+  create(input: UploadsCreateParams, options?: RequestOptions): Promise<Answer<ResumableUpload>> {
+    return this.#rest.request<ResumableUpload>({"method":"POST","path":"/api/v1/uploads","body":"json","headers":{"idempotencyKey":"idempotency-key","tusResumable":"tus-resumable","uploadLength":"upload-length","uploadMetadata":"upload-metadata"}}, input, options);
+  }
+
+  /**
+   * Returns the progress of an upload. Clients of the tus protocol send `HEAD`.
+   *
+   * Requires `file:write`. `GET /api/v1/uploads/{uploadId}`.
+   */
+  read(input: UploadsReadParams, options?: RequestOptions): Promise<Answer<ResumableUpload>> {
+    return this.#rest.request<ResumableUpload>({"method":"GET","path":"/api/v1/uploads/{uploadId}","body":"json","headers":{"tusResumable":"tus-resumable"}}, input, options);
+  }
+
+  /**
+   * Appends bytes to an upload. With the last byte the file exists, under the ID of the upload. The bytes of a request that is cut off
+   * are kept: read the offset, and continue there. A new request ends an earlier one that is still being received.
+   *
+   * Requires `file:write`. `PATCH /api/v1/uploads/{uploadId}`.
+   */
+  append(input: UploadsAppendParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"PATCH","path":"/api/v1/uploads/{uploadId}","body":"none","takesBytes":"application/offset+octet-stream","headers":{"tusResumable":"tus-resumable","uploadOffset":"upload-offset"}}, input, options);
+  }
+
+  /**
+   * Discards an upload, and frees its quota. The file of a finished upload stays.
+   *
+   * Requires `file:write`. `DELETE /api/v1/uploads/{uploadId}`.
+   */
+  delete(input: UploadsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable"}}, input, options);
   }
 }
 
@@ -3009,6 +3200,8 @@ export class RestResources {
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
   readonly files: FilesRest;
+  readonly fileLinks: FileLinksRest;
+  readonly uploads: UploadsRest;
   readonly agents: AgentsRest;
   readonly me: MeRest;
   readonly notifications: NotificationsRest;
@@ -3041,6 +3234,8 @@ export class RestResources {
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
     this.files = new FilesRest(rest);
+    this.fileLinks = new FileLinksRest(rest);
+    this.uploads = new UploadsRest(rest);
     this.agents = new AgentsRest(rest);
     this.me = new MeRest(rest);
     this.notifications = new NotificationsRest(rest);

@@ -5,7 +5,7 @@ export interface HttpRequest {
   readonly url: string;
   readonly method: string;
   readonly headers: Record<string, string>;
-  readonly body?: string | FormData;
+  readonly body?: string | FormData | Blob;
 }
 
 /**
@@ -20,7 +20,8 @@ export function httpUrl(address: string): string {
 }
 
 /** Builds a request from an endpoint's parameters. Undefined ones are omitted. */
-export function httpRequest(base: string, { method, path, query = [], headers = {}, takesFiles }: Route, input: object): HttpRequest {
+export function httpRequest(base: string, route: Route, input: object): HttpRequest {
+  const { method, path, query = [], headers = {}, takesFiles, takesBytes } = route;
   const { body, ...parameters } = input as { readonly body?: unknown } & Readonly<Record<string, unknown>>;
   const pathname = path.replace(/\{(\w+)\}/g, (_, name: string) => segment(name, parameters[name]));
   const search = new URLSearchParams();
@@ -31,12 +32,14 @@ export function httpRequest(base: string, { method, path, query = [], headers = 
   if (body === undefined) return { url, method, headers: sent };
   // The platform sets the content type of a form, which contains the boundary of its parts.
   if (takesFiles) return { url, method, headers: sent, body: formOf(body as RestFiles) };
+  if (takesBytes) return { url, method, headers: { ...sent, "content-type": takesBytes }, body: body as Blob };
   return { url, method, headers: { ...sent, "content-type": "application/json" }, body: JSON.stringify(body) };
 }
 
 /** Returns the size of a request body: characters of JSON, or bytes of files. */
 export function sizeOf({ body }: Pick<HttpRequest, "body">): number {
   if (body === undefined || typeof body === "string") return body?.length ?? 0;
+  if (body instanceof Blob) return body.size;
   let size = 0;
   for (const value of body.values()) size += typeof value === "string" ? value.length : value.size;
   return size;

@@ -30,6 +30,8 @@ export interface Route {
   readonly body: "json" | "bytes" | "none";
   /** Whether the request body is a form with files. */
   readonly takesFiles?: boolean;
+  /** Media type of a request body that consists of bytes. */
+  readonly takesBytes?: string;
   /** Query parameters. */
   readonly query?: readonly string[];
   /** Header names by parameter. */

@@ -109,7 +109,7 @@ export class RestTransport implements RestCaller {
   async #attempt(request: HttpRequest, route: Route, { signal }: RequestOptions, retryPolicy: RetryPolicy): Promise<Answer<unknown>> {
     // The time limit does not apply to reading a streamed body.
     const late = new AbortController();
-    const timeoutMs = this.#timeoutMs + (route.takesFiles ? sizeOf(request) / SLOWEST_UPLINK : 0);
+    const timeoutMs = this.#timeoutMs + (route.takesFiles || route.takesBytes ? sizeOf(request) / SLOWEST_UPLINK : 0);
     const timer = setTimeout(() => late.abort(), timeoutMs);
     try {
       const response = await this.#respond(

@@ -74,7 +74,7 @@ function methodsOf(protocol: ProtocolModel, operation: OperationModel): string[]
 function method(protocol: ProtocolModel, operation: OperationModel): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !isOfStream(operation, wireName));
   const answer = answerOf(operation);
-  const files = operation.takesFiles ? ["files: Sequence[FileUpload]"] : [];
+  const files = operation.takesFiles ? ["files: Sequence[FileUpload]"] : operation.takesBytes ? ["data: bytes"] : [];
   const head = (result: string, prefix?: string) => methodHead(snakeCase(operation.name), args, result, files, prefix);
   const doc = methodDoc(docOf(operation), args, INNER);
   switch (answer.kind) {
@@ -131,6 +131,7 @@ function requestOf(protocol: ProtocolModel, operation: OperationModel, args: rea
   part("query", given(named("query")));
   part("headers", given(named("header")));
   if (operation.takesFiles) lines.push("files=files");
+  if (operation.takesBytes) lines.push("data=data", `media_type=${pythonLiteral(operation.takesBytes)}`);
   if (operation.body !== null) lines.push(`body=${gathered(given(members), DEEPER)}`);
   return `${INNER}request = Request(\n${lines.map((line) => `${DEEPER}${line},\n`).join("")}${INNER})\n`;
 }

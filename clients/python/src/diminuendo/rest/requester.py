@@ -52,7 +52,8 @@ class RestRequester:
             given.setdefault(IDEMPOTENCY_KEY, str(uuid.uuid4()))
         is_repeatable = request.method in REPEATABLE or IDEMPOTENCY_KEY in given
         request = replace(request, headers=given)
-        deadline = time.monotonic() + self._timeout + (0.0 if request.files is None else request.size / SLOWEST_UPLINK)
+        is_upload = request.files is not None or request.data is not None
+        deadline = time.monotonic() + self._timeout + (request.size / SLOWEST_UPLINK if is_upload else 0.0)
         attempt = 0
         is_uncertain = False
         while True:
@@ -145,7 +146,7 @@ class RestRequester:
         sent = await self.authorized(request.headers)
         content = request.content
         if content is not None:
-            sent["content-type"] = "application/json"
+            sent["content-type"] = request.media_type
         left = max(deadline - time.monotonic(), 0.001)
         arrival = request.size / SLOWEST_UPLINK
         files = None if request.files is None else [("file", (file.name, file.content, file.mime_type)) for file in request.files]

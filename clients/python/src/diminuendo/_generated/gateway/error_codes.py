@@ -35,6 +35,9 @@
 - `PATH_OUTSIDE_WORKSPACE`: The path is outside the session's workspace.
 - `FILE_TOO_LARGE`: The file exceeds the maximum size. The limit is `fileBytes`, for uploads `uploadBytes`, and for skills `skillBytes`.
 - `RANGE_NOT_SATISFIABLE`: The requested range begins after the end of the file. `Content-Range` contains its size. Only over REST.
+- `QUOTA_EXCEEDED`: The files of the tenant would exceed its quota. Delete files permanently, or raise the setting `files.quotaBytes`.
+- `UNSUPPORTED_MEDIA_TYPE`: The bytes of a resumable upload have another content type than the tus protocol requires. Only over REST.
+- `OBJECTS_UNAVAILABLE`: The store with the content of uploaded files is unavailable.
 - `QUEUE_FULL`: The turn queue of the session is full. It holds at most `queuedTurns` turns.
 - `TURN_NOT_QUEUED`: The turn is not queued. It may have started, ended or been withdrawn already.
 - `AGENT_NOT_FOUND`: The agent catalogue does not contain this agent type.
@@ -109,6 +112,9 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "PATH_OUTSIDE_WORKSPACE": ErrorCodeFacts(400, -32602, False, False),
     "FILE_TOO_LARGE": ErrorCodeFacts(413, -32012, False, False),
     "RANGE_NOT_SATISFIABLE": ErrorCodeFacts(416, -32013, False, False),
+    "QUOTA_EXCEEDED": ErrorCodeFacts(413, -32014, False, False),
+    "UNSUPPORTED_MEDIA_TYPE": ErrorCodeFacts(415, -32015, False, False),
+    "OBJECTS_UNAVAILABLE": ErrorCodeFacts(503, -32016, True, False),
     "QUEUE_FULL": ErrorCodeFacts(409, -32025, True, False),
     "TURN_NOT_QUEUED": ErrorCodeFacts(409, -32026, False, False),
     "AGENT_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
@@ -153,6 +159,9 @@ BY_RPC_CODE: Mapping[int, str] = {
     -32023: "TURN_IN_PROGRESS",
     -32024: "NO_ACTIVE_TURN",
     -32013: "RANGE_NOT_SATISFIABLE",
+    -32014: "QUOTA_EXCEEDED",
+    -32015: "UNSUPPORTED_MEDIA_TYPE",
+    -32016: "OBJECTS_UNAVAILABLE",
     -32025: "QUEUE_FULL",
     -32026: "TURN_NOT_QUEUED",
     -32030: "AGENT_UNAVAILABLE",

@@ -69,8 +69,20 @@ OPEN_DATABASES: Final = 500
 FILE_BYTES: Final = 4194304
 """Maximum size of a file whose content can be read. Encoded as base64, such a file still fits into `sendBufferBytes`. In bytes."""
 
-UPLOAD_BYTES: Final = 104857600
+UPLOAD_BYTES: Final = 1073741824
 """Maximum size of an uploaded file. In bytes."""
+
+UPLOAD_FORM_BYTES: Final = 2147483648
+"""Maximum total size of the files in one form. In bytes."""
+
+IMPORT_UPLOAD_BYTES: Final = 53687091200
+"""Maximum size of a resumable upload that is the archive of an import. In bytes."""
+
+RESUMABLE_UPLOAD_TIME: Final = 86400000
+"""Time after its last data at which an unfinished resumable upload is discarded. In ms."""
+
+DELETED_FILE_TIME: Final = 604800000
+"""Time for which a deleted file can be restored. In ms."""
 
 UPLOADED_FILES: Final = 20
 """Maximum number of files in an upload. In files."""

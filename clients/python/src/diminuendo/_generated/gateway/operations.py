@@ -83,7 +83,9 @@ from .types import (
     FileId,
     FileIteration,
     FileIterationPage,
+    FileLink,
     FilePage,
+    FileUsage,
     FileVersion,
     GitReference,
     GithubBranch,
@@ -156,6 +158,8 @@ from .types import (
     RepositoryOwner,
     RepositoryReference,
     RequestId,
+    ResumableUpload,
+    ResumableUploadPage,
     RetriedJobs,
     RoleDefinition,
     RoleDefinitionPage,
@@ -1737,6 +1741,7 @@ class FilesOperations:
         *,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
+        deleted: Optional[bool] = None,
     ) -> UploadedFilePage:
         """Lists the tenant's uploaded files, newest first.
 
@@ -1746,6 +1751,7 @@ class FilesOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - deleted: List the deleted files that the caller can restore instead.
         """
         request = Request(
             "GET",
@@ -1755,6 +1761,7 @@ class FilesOperations:
                 {
                     "limit": limit,
                     "cursor": cursor,
+                    "deleted": deleted,
                 },
             ),
         )
@@ -1766,6 +1773,7 @@ class FilesOperations:
         self,
         *,
         limit: Optional[int] = None,
+        deleted: Optional[bool] = None,
     ) -> AsyncIterator[UploadedFile]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -1775,20 +1783,36 @@ class FilesOperations:
                 {},
                 {
                     "limit": limit,
+                    "deleted": deleted,
                 },
             ),
         )
         return pages(self._requester, request)
 
+    async def usage(self) -> FileUsage:
+        """Returns the tenant's quota for files, and how much of it is used.
+
+        `GET /api/v1/files/usage`. Requires `file:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/files/usage",
+        )
+        answer = await self._requester.request(request)
+        body: FileUsage = answer.body
+        return body
+
     async def create(
         self,
         *,
         idempotency_key: Optional[str] = None,
+        keep: Optional[bool] = None,
         files: Sequence[FileUpload],
     ) -> Versioned[Upload]:
         """Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
-        files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`. If the
-        request fails or is cut off, nothing is stored. A file that no prompt has used is deleted `unusedUploadTime` after its upload.
+        files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
+        together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
+        file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
 
         `POST /api/v1/files`. Requires `file:write`.
 
@@ -1797,10 +1821,17 @@ class FilesOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
+        - keep: Keep the files until somebody deletes them, even if no prompt uses them.
         """
         request = Request(
             "POST",
             "/api/v1/files",
+            query=gathered(
+                {},
+                {
+                    "keep": keep,
+                },
+            ),
             headers=gathered(
                 {},
                 {
@@ -1837,9 +1868,11 @@ class FilesOperations:
         file_id: FileId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        permanent: Optional[bool] = None,
     ) -> None:
-        """Deletes an uploaded file. Deleting a file of another user requires `file:manage`. Sessions keep their own copies of the files that
-        were sent with their prompts, also in queued turns.
+        """Deletes an uploaded file. It can be restored for `deletedFileTime`, and counts against the quota until then. Deleting a file of
+        another user requires `file:manage`. Sessions keep their own copies of the files that were sent with their prompts, also in queued
+        turns.
 
         `DELETE /api/v1/files/{fileId}`. Requires `file:write`.
 
@@ -1847,6 +1880,7 @@ class FilesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
         """
         request = Request(
             "DELETE",
@@ -1854,6 +1888,12 @@ class FilesOperations:
             path_parameters={
                 "fileId": file_id,
             },
+            query=gathered(
+                {},
+                {
+                    "permanent": permanent,
+                },
+            ),
             headers=gathered(
                 {},
                 {
@@ -1863,6 +1903,39 @@ class FilesOperations:
             ),
         )
         await self._requester.request(request)
+
+    async def restore(
+        self,
+        *,
+        file_id: FileId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[UploadedFile]:
+        """Restores a deleted file. It then stays until somebody deletes it again. Restoring a file of another user requires `file:manage`. A
+        file that is not deleted stays unchanged.
+
+        `POST /api/v1/files/{fileId}/restore`. Requires `file:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/files/{fileId}/restore",
+            path_parameters={
+                "fileId": file_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def content(
         self,
@@ -1896,6 +1969,270 @@ class FilesOperations:
             ),
         )
         return self._requester.read(request)
+
+    async def sign(
+        self,
+        *,
+        file_id: FileId,
+        expires_in_seconds: Optional[int] = None,
+    ) -> FileLink:
+        """Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
+        deleted, and when the caller may no longer read the file.
+
+        `POST /api/v1/files/{fileId}/sign`. Requires `file:read`.
+
+        Arguments:
+
+        - expires_in_seconds: Time for which the link is valid, in seconds.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/files/{fileId}/sign",
+            path_parameters={
+                "fileId": file_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "expiresInSeconds": expires_in_seconds,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: FileLink = answer.body
+        return body
+
+
+class FileLinksOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    def content(
+        self,
+        *,
+        token: str,
+        range: Optional[str] = None,
+        if_range: Optional[str] = None,
+    ) -> AsyncIterator[bytes]:
+        """Downloads a file by a signed link. Fails with `FORBIDDEN` if the link is invalid or has expired, or if its signer may no longer read
+        the file.
+
+        `GET /api/v1/links/{token}`.
+
+        Arguments:
+
+        - token: Signed part of the link.
+        - range: Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
+          `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
+        - if_range: Ignore `Range` unless the file has this `ETag`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/links/{token}",
+            path_parameters={
+                "token": token,
+            },
+            headers=gathered(
+                {},
+                {
+                    "range": range,
+                    "if-range": if_range,
+                },
+            ),
+        )
+        return self._requester.read(request)
+
+
+class UploadsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ResumableUploadPage:
+        """Lists the caller's unfinished uploads, newest first.
+
+        `GET /api/v1/uploads`. Requires `file:write`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/uploads",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ResumableUploadPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[ResumableUpload]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/uploads",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def create(
+        self,
+        *,
+        upload_length: Count,
+        idempotency_key: Optional[str] = None,
+        tus_resumable: Optional[str] = None,
+        upload_metadata: Optional[str] = None,
+    ) -> ResumableUpload:
+        """Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+        it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
+
+        `POST /api/v1/uploads`. Requires `file:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
+        - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
+          `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
+          no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/uploads",
+            headers=gathered(
+                {
+                    "upload-length": upload_length,
+                },
+                {
+                    "idempotency-key": idempotency_key,
+                    "tus-resumable": tus_resumable,
+                    "upload-metadata": upload_metadata,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ResumableUpload = answer.body
+        return body
+
+    async def read(
+        self,
+        *,
+        upload_id: FileId,
+        tus_resumable: Optional[str] = None,
+    ) -> ResumableUpload:
+        """Returns the progress of an upload. Clients of the tus protocol send `HEAD`.
+
+        `GET /api/v1/uploads/{uploadId}`. Requires `file:write`.
+
+        Arguments:
+
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/uploads/{uploadId}",
+            path_parameters={
+                "uploadId": upload_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "tus-resumable": tus_resumable,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ResumableUpload = answer.body
+        return body
+
+    async def append(
+        self,
+        *,
+        upload_id: FileId,
+        upload_offset: Count,
+        tus_resumable: Optional[str] = None,
+        data: bytes,
+    ) -> None:
+        """Appends bytes to an upload. With the last byte the file exists, under the ID of the upload. The bytes of a request that is cut off
+        are kept: read the offset, and continue there. A new request ends an earlier one that is still being received.
+
+        `PATCH /api/v1/uploads/{uploadId}`. Requires `file:write`.
+
+        Arguments:
+
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - upload_offset: Position of the first byte of the body. Fails with `CONFLICT` unless it is the offset of the upload.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/uploads/{uploadId}",
+            path_parameters={
+                "uploadId": upload_id,
+            },
+            headers=gathered(
+                {
+                    "upload-offset": upload_offset,
+                },
+                {
+                    "tus-resumable": tus_resumable,
+                },
+            ),
+            data=data,
+            media_type="application/offset+octet-stream",
+        )
+        await self._requester.request(request)
+
+    async def delete(
+        self,
+        *,
+        upload_id: FileId,
+        tus_resumable: Optional[str] = None,
+    ) -> None:
+        """Discards an upload, and frees its quota. The file of a finished upload stays.
+
+        `DELETE /api/v1/uploads/{uploadId}`. Requires `file:write`.
+
+        Arguments:
+
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/uploads/{uploadId}",
+            path_parameters={
+                "uploadId": upload_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "tus-resumable": tus_resumable,
+                },
+            ),
+        )
+        await self._requester.request(request)
 
 
 class AgentsOperations:
@@ -6085,6 +6422,8 @@ class GatewayOperations:
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
         self.files = FilesOperations(requester)
+        self.file_links = FileLinksOperations(requester)
+        self.uploads = UploadsOperations(requester)
         self.agents = AgentsOperations(requester)
         self.me = MeOperations(requester)
         self.notifications = NotificationsOperations(requester)

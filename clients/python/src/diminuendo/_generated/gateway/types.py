@@ -85,6 +85,9 @@ ErrorCode: TypeAlias = Literal[
     "PATH_OUTSIDE_WORKSPACE",
     "FILE_TOO_LARGE",
     "RANGE_NOT_SATISFIABLE",
+    "QUOTA_EXCEEDED",
+    "UNSUPPORTED_MEDIA_TYPE",
+    "OBJECTS_UNAVAILABLE",
     "QUEUE_FULL",
     "TURN_NOT_QUEUED",
     "AGENT_NOT_FOUND",
@@ -2826,6 +2829,15 @@ class FileIterationPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+class FileLink(TypedDict):
+    """A link by which anybody can download a file without a token."""
+
+    url: str
+    """URL of the content. Treat it as a secret."""
+    expiresAt: Instant
+    """Time at which the link stops working."""
+
+
 class FileList(TypedDict):
     """Reply to `list_files`."""
 
@@ -2846,6 +2858,21 @@ class FilePage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class FileUsage(TypedDict):
+    """Storage that the files of the tenant use. All sizes are in bytes."""
+
+    quotaBytes: Count
+    """Maximum of `usedBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less."""
+    usedBytes: Count
+    """Size of all files, including deleted files and unfinished uploads. Archives of exports are not counted."""
+    deletedBytes: Count
+    """Part of `usedBytes` for deleted files that can still be restored."""
+    reservedBytes: Count
+    """Part of `usedBytes` that is reserved for unfinished resumable uploads."""
+    files: Count
+    """Number of counted files, without deleted ones."""
 
 
 class FileVersion(TypedDict):
@@ -3727,6 +3754,13 @@ class NewDevice(TypedDict):
     """Capabilities of the device, defined by the client."""
 
 
+class NewFileLink(TypedDict):
+    """Request body for signing a link."""
+
+    expiresInSeconds: NotRequired[int]
+    """Time for which the link is valid, in seconds."""
+
+
 class NewGithubComment(TypedDict):
     """Request body for commenting on an issue or pull request."""
 
@@ -4177,6 +4211,34 @@ class RestoreFile(TypedDict):
     """Path of the file, relative to the workspace."""
     iteration: Iteration
     """Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown."""
+
+
+class ResumableUpload(TypedDict):
+    """A resumable upload."""
+
+    id: FileId
+    """ID of the upload, and of the file that it becomes."""
+    name: str
+    """Name of the file."""
+    size: Count
+    """Size of the file in bytes."""
+    offset: Count
+    """Number of bytes that the gateway has. Equals `size` only when the file exists."""
+    fingerprint: NotRequired[str]
+    """The `fingerprint` of `Upload-Metadata`, by which a client recognizes its upload after a restart."""
+    createdAt: Instant
+    """Time at which the upload began."""
+    expiresAt: Instant
+    """Time at which the upload is discarded unless more data arrives. A finished file stays."""
+
+
+class ResumableUploadPage(TypedDict):
+    """A page of the caller's unfinished uploads, newest first."""
+
+    items: list[ResumableUpload]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 class RetriedJobs(TypedDict):
@@ -4681,6 +4743,10 @@ class UploadedFile(TypedDict):
     """User who uploaded the file."""
     createdAt: Instant
     """Time of the upload."""
+    expiresAt: NotRequired[Instant]
+    """Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it."""
+    deletedAt: NotRequired[Instant]
+    """Time at which the file was deleted. Present only in the list of deleted files."""
 
 
 class Upload(TypedDict):
@@ -4698,6 +4764,10 @@ class Upload(TypedDict):
     """User who uploaded the file."""
     createdAt: Instant
     """Time of the upload."""
+    expiresAt: NotRequired[Instant]
+    """Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it."""
+    deletedAt: NotRequired[Instant]
+    """Time at which the file was deleted. Present only in the list of deleted files."""
     items: list[UploadedFile]
     """All files of the request, in order."""
 

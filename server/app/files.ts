@@ -1,0 +1,54 @@
+import { existsSync } from "node:fs";
+import { fileQuotas } from "../configuration/settings/file-quotas.ts";
+import type { EncryptionKeys } from "../security/encryption-keys.ts";
+import { SignedTokens } from "../security/signed-tokens.ts";
+import { FileLinks, type Signer } from "../uploads/file-links.ts";
+import { FileSweep } from "../uploads/file-sweep.ts";
+import { ResumableOperations } from "../uploads/resumable-operations.ts";
+import { ResumableUploads } from "../uploads/resumable-uploads.ts";
+import { UploadsOperations } from "../uploads/uploads-operations.ts";
+import type { Core } from "./core.ts";
+import type { Services } from "./services.ts";
+import type { SessionParts } from "./session-parts.ts";
+
+/** Parts of the gateway that serve the uploaded files of tenants. */
+export interface UploadedFiles {
+  readonly operations: { readonly files: UploadsOperations; readonly fileLinks: FileLinks; readonly uploads: ResumableOperations };
+  /** Removes what has expired. Logs failures. */
+  sweepAll(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export function createUploadedFiles(
+  { storage, config, gate, observer: { warn }, now }: Core,
+  { uploads, directory }: SessionParts,
+  { members, configStore }: Pick<Services, "members" | "configStore">,
+  apiKeys: Services["apiKeys"]["store"],
+  encryptionKeys: EncryptionKeys,
+): UploadedFiles {
+  uploads.quota.limitOf = fileQuotas(configStore, config.maxFileQuota);
+  const mayRead = async ({ tenantId, userId, keyId }: Signer) => {
+    // Opening a tenant creates it, and its folder may have been removed.
+    if (!existsSync(storage.layout.registry(tenantId))) return false;
+    if (!(await members.current(tenantId, userId))?.may("file:read")) return false;
+    if (keyId === null) return true;
+    const key = await apiKeys.read(tenantId, keyId);
+    return key?.permissions.includes("file:read") === true && (key.expiresAt === null || key.expiresAt > now());
+  };
+  const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, mayRead });
+  const resumable = new ResumableUploads(storage, uploads, now);
+  const sweep = new FileSweep({ storage, uploads, resumable, gate, warn, now });
+  gate.addPart({
+    name: "files",
+    stop: async (tenantId) => void (await Promise.all([sweep.settled(tenantId), uploads.objects.settled(tenantId)])),
+    purge: async (tenantId) => void (await uploads.removeTenant(tenantId)),
+  });
+  return {
+    operations: { files: new UploadsOperations(uploads, fileLinks), fileLinks, uploads: new ResumableOperations(resumable) },
+    sweepAll: async () => sweep.sweepAll(await directory.tenants()),
+    close() {
+      sweep.close();
+      return uploads.objects.close();
+    },
+  };
+}

@@ -1,0 +1,24 @@
+/**
+ * Reads a source, and fails if nothing arrives for a time, because a connection can be lost without a sign. Leaving the loop does not close
+ * the source, so that a request can still be answered.
+ *
+ * @param paused returns the error after a pause
+ * @param signal ends the reading with its reason
+ */
+export function withoutPauses<T>(source: AsyncIterable<T>, pauseMs: number, paused: () => Error, signal?: AbortSignal): AsyncIterable<T> {
+  const pieces = source[Symbol.asyncIterator]();
+  const next = async () => {
+    signal?.throwIfAborted();
+    const { promise: ended, reject } = Promise.withResolvers<never>();
+    const timer = setTimeout(() => reject(paused()), pauseMs);
+    const abort = () => reject(signal?.reason);
+    signal?.addEventListener("abort", abort);
+    try {
+      return await Promise.race([pieces.next(), ended]);
+    } finally {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", abort);
+    }
+  };
+  return { [Symbol.asyncIterator]: () => ({ next }) };
+}
