@@ -6,6 +6,8 @@ import type { TestClient } from "./test-client.ts";
 
 /** Files that SQLite writes beside a database at any time. */
 const BESIDE_DATABASES = /(\.db-wal|\.db-shm|gateway\.lock(-journal)?)$/;
+/** Files in which Concordance notes its progress and its time, some time after a write. They hold no configuration. */
+const NOTES_OF_NODE = /concordance[\\/](members\.json|clock\.json|raft\.mark)[^\\/]*$/;
 
 /**
  * Everything that a gateway has written down: the rows of every database, and the hash of every other file. Two states
@@ -16,7 +18,7 @@ export function diskState(dataDir: string): Record<string, unknown> {
   const state: [string, unknown][] = [];
   for (const entry of readdirSync(dataDir, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
-    if (BESIDE_DATABASES.test(path)) continue;
+    if (BESIDE_DATABASES.test(path) || NOTES_OF_NODE.test(path)) continue;
     const content = entry.isFile() ? (path.endsWith(".db") ? rowsOf(path) : hashOf(path)) : "no file";
     state.push([relative(dataDir, path), content]);
   }
