@@ -25,6 +25,7 @@ import "./gateway/data-events.tsp";
 import "./gateway/agents.tsp";
 import "./gateway/agent-host.tsp";
 import "./gateway/notifications.tsp";
+import "./gateway/rooms.tsp";
 import "./gateway/invitations/entries.tsp";
 import "./gateway/journal/audit.tsp";
 import "./gateway/journal/configuration-entries.tsp";
@@ -48,6 +49,7 @@ import "./rest/notifications.tsp";
 import "./rest/inbox.tsp";
 import "./rest/settings.tsp";
 import "./rest/projects.tsp";
+import "./rest/rooms.tsp";
 import "./rest/api-keys.tsp";
 import "./rest/roles.tsp";
 import "./rest/jobs.tsp";
@@ -119,6 +121,7 @@ using TypeSpec.JsonSchema;
 @tagMetadata("Me", #{ description: "The authenticated user: identity, preferences and devices." })
 @tagMetadata("Notifications", #{ description: "The caller's inbox, and how the gateway reaches them elsewhere." })
 @tagMetadata("Automations", #{ description: "Work that agents do by a schedule, at an event, or on request." })
+@tagMetadata("Rooms", #{ description: "Realtime events for people's own applications, such as chats, dashboards and games." })
 @tagMetadata("Skills", #{ description: "Folders with instructions that agents follow when a task needs them." })
 @tagMetadata("Agents", #{ description: "The agent catalogue: agents that sessions can be created with." })
 @tagMetadata("Files", #{ description: "Uploaded files, which can be sent with prompts." })

@@ -52,7 +52,7 @@ return errors === 0;
 
 export const AcpErrorData = validate11;
 const schema12 = {"description":"Details of an error on `/acp`, sent as its `data`.","type":"object","properties":{"code":{"description":"Name of the error code.","$ref":"spec://protocol/#/$defs/ErrorCode"},"details":{"description":"Invalid fields of the parameters.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ErrorDetail"}},"sessionId":{"description":"Session that the error refers to.","$ref":"spec://protocol/#/$defs/SessionId"},"retryAfterMs":{"description":"Time to wait before retrying, in milliseconds.","$ref":"spec://protocol/#/$defs/Count"},"currentVersion":{"description":"For `VERSION_CONFLICT`: the current version of the entry; 0 if it does not exist.","type":"integer"},"operation":{"description":"For `VERSION_CONFLICT` of a `config/batch`: zero-based index of the operation that failed.","$ref":"spec://protocol/#/$defs/Count"},"method":{"description":"For `METHOD_NOT_FOUND`: name of the unknown method.","type":"string","maxLength":256},"outcomeUnknown":{"description":"For `CONFIG_UNAVAILABLE`: if true, the write may have taken effect, or may still do so.","type":"boolean"}},"required":["code"],"$id":"spec://export/AcpErrorData"};
-const schema14 = {"description":"Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number\nand `error.data.code` the name. Several names may share a number.","type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","INTERNAL"]};
+const schema14 = {"description":"Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number\nand `error.data.code` the name. Several names may share a number.","type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","INTERNAL"]};
 const schema15 = {"description":"An invalid field of a message or request.","type":"object","properties":{"path":{"description":"JSON Pointer (RFC 6901) to the field. Empty for the message as a whole.","type":"string"},"message":{"description":"The rule that the field violates.","type":"string"}},"required":["path","message"]};
 const schema16 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema17 = {"description":"Non-negative integer.","type":"integer","minimum":0};
@@ -77,7 +77,7 @@ if(typeof data0 !== "string"){
 validate11.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "INVALID_JSON") || (data0 === "INVALID_MESSAGE")) || (data0 === "INVALID_REQUEST")) || (data0 === "METHOD_NOT_FOUND")) || (data0 === "REQUEST_CANCELLED")) || (data0 === "MESSAGE_TOO_LARGE")) || (data0 === "UNAUTHENTICATED")) || (data0 === "AUTH_FAILED")) || (data0 === "AUTH_TIMEOUT")) || (data0 === "AUTH_RATE_LIMITED")) || (data0 === "FORBIDDEN")) || (data0 === "STEP_UP_REQUIRED")) || (data0 === "RATE_LIMITED")) || (data0 === "PROTOCOL_VERSION_MISMATCH")) || (data0 === "SESSION_NOT_FOUND")) || (data0 === "SESSION_ARCHIVED")) || (data0 === "INVALID_STATE")) || (data0 === "TURN_IN_PROGRESS")) || (data0 === "NO_ACTIVE_TURN")) || (data0 === "QUESTION_NOT_FOUND")) || (data0 === "FILE_NOT_FOUND")) || (data0 === "ITERATION_NOT_FOUND")) || (data0 === "PATH_OUTSIDE_WORKSPACE")) || (data0 === "FILE_TOO_LARGE")) || (data0 === "RANGE_NOT_SATISFIABLE")) || (data0 === "QUOTA_EXCEEDED")) || (data0 === "UNSUPPORTED_MEDIA_TYPE")) || (data0 === "OBJECTS_UNAVAILABLE")) || (data0 === "QUEUE_FULL")) || (data0 === "TURN_NOT_QUEUED")) || (data0 === "AGENT_NOT_FOUND")) || (data0 === "AGENT_UNAVAILABLE")) || (data0 === "AGENT_FAILED")) || (data0 === "UPSTREAM_TIMEOUT")) || (data0 === "GATEWAY_RESTARTED")) || (data0 === "INSUFFICIENT_CREDITS")) || (data0 === "BUDGET_EXCEEDED")) || (data0 === "MEMBER_NOT_FOUND")) || (data0 === "LAST_OWNER")) || (data0 === "TENANT_SUSPENDED")) || (data0 === "TENANT_ARCHIVED")) || (data0 === "NOT_FOUND")) || (data0 === "CONFLICT")) || (data0 === "VERSION_CONFLICT")) || (data0 === "PRECONDITION_FAILED")) || (data0 === "INTEGRATION_NOT_CONNECTED")) || (data0 === "INTEGRATION_REFUSED")) || (data0 === "INTEGRATION_UNAVAILABLE")) || (data0 === "CONFIG_UNAVAILABLE")) || (data0 === "COMPACTED")) || (data0 === "SLOW_CONSUMER")) || (data0 === "SHUTTING_DOWN")) || (data0 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "INVALID_JSON") || (data0 === "INVALID_MESSAGE")) || (data0 === "INVALID_REQUEST")) || (data0 === "METHOD_NOT_FOUND")) || (data0 === "REQUEST_CANCELLED")) || (data0 === "MESSAGE_TOO_LARGE")) || (data0 === "UNAUTHENTICATED")) || (data0 === "AUTH_FAILED")) || (data0 === "AUTH_TIMEOUT")) || (data0 === "AUTH_RATE_LIMITED")) || (data0 === "FORBIDDEN")) || (data0 === "STEP_UP_REQUIRED")) || (data0 === "RATE_LIMITED")) || (data0 === "PROTOCOL_VERSION_MISMATCH")) || (data0 === "SESSION_NOT_FOUND")) || (data0 === "SESSION_ARCHIVED")) || (data0 === "INVALID_STATE")) || (data0 === "TURN_IN_PROGRESS")) || (data0 === "NO_ACTIVE_TURN")) || (data0 === "QUESTION_NOT_FOUND")) || (data0 === "FILE_NOT_FOUND")) || (data0 === "ITERATION_NOT_FOUND")) || (data0 === "PATH_OUTSIDE_WORKSPACE")) || (data0 === "FILE_TOO_LARGE")) || (data0 === "RANGE_NOT_SATISFIABLE")) || (data0 === "QUOTA_EXCEEDED")) || (data0 === "UNSUPPORTED_MEDIA_TYPE")) || (data0 === "OBJECTS_UNAVAILABLE")) || (data0 === "QUEUE_FULL")) || (data0 === "TURN_NOT_QUEUED")) || (data0 === "AGENT_NOT_FOUND")) || (data0 === "AGENT_UNAVAILABLE")) || (data0 === "AGENT_FAILED")) || (data0 === "UPSTREAM_TIMEOUT")) || (data0 === "GATEWAY_RESTARTED")) || (data0 === "INSUFFICIENT_CREDITS")) || (data0 === "BUDGET_EXCEEDED")) || (data0 === "ROOM_NOT_FOUND")) || (data0 === "ROOM_EXISTS")) || (data0 === "ROOM_FULL")) || (data0 === "JOIN_DENIED")) || (data0 === "EVENT_NOT_ALLOWED")) || (data0 === "VALIDATION_FAILED")) || (data0 === "MEMBER_NOT_FOUND")) || (data0 === "LAST_OWNER")) || (data0 === "TENANT_SUSPENDED")) || (data0 === "TENANT_ARCHIVED")) || (data0 === "NOT_FOUND")) || (data0 === "CONFLICT")) || (data0 === "VERSION_CONFLICT")) || (data0 === "PRECONDITION_FAILED")) || (data0 === "INTEGRATION_NOT_CONNECTED")) || (data0 === "INTEGRATION_REFUSED")) || (data0 === "INTEGRATION_UNAVAILABLE")) || (data0 === "CONFIG_UNAVAILABLE")) || (data0 === "COMPACTED")) || (data0 === "SLOW_CONSUMER")) || (data0 === "SHUTTING_DOWN")) || (data0 === "INTERNAL"))){
 validate11.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -4343,7 +4343,7 @@ return errors === 0;
 }
 
 export const JournalData = validate61;
-const schema95 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or refused.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in a mail.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A role of the tenant's own was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"sign_in_provider.created":{"description":"A sign-in provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A sign-in provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A sign-in provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"job.dead":{"description":"A job has failed for good, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]}},"required":["session.created","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","credits.granted","budget.changed","budget.exceeded","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","access.denied","job.dead","job.cancelled","job.retried","notification.created","notification.read","notification.all_read","notification.closed"],"$id":"spec://export/JournalData"};
+const schema95 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or refused.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in a mail.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A role of the tenant's own was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"sign_in_provider.created":{"description":"A sign-in provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A sign-in provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A sign-in provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"job.dead":{"description":"A job has failed for good, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]}},"required":["session.created","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","room.changed","room.deleted","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","credits.granted","budget.changed","budget.exceeded","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","access.denied","job.dead","job.cancelled","job.retried","notification.created","notification.read","notification.all_read","notification.closed"],"$id":"spec://export/JournalData"};
 const schema99 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
 const schema123 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
 const schema128 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
@@ -4923,14 +4923,14 @@ return errors === 0;
 
 const schema144 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
-function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.runId === undefined) && (missing0 = "runId")){
-validate83.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate85.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4941,12 +4941,12 @@ if(errors === _errs2){
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate83.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate85.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate83.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate85.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4955,11 +4955,11 @@ return false;
 }
 }
 else {
-validate83.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate85.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate83.errors = vErrors;
+validate85.errors = vErrors;
 return errors === 0;
 }
 
@@ -4967,14 +4967,14 @@ const schema158 = {"description":"Data of entries about jobs.","type":"object","
 const schema159 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
 const pattern65 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
-function validate98(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.type === undefined) && (missing0 = "type")){
-validate98.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate100.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4985,12 +4985,12 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern65.test(data0)){
-validate98.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
+validate100.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
 return false;
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate100.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5007,18 +5007,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 255 && func2(data1) > 255){
-validate98.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate100.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate98.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate100.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate100.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5031,25 +5031,25 @@ var valid0 = true;
 }
 }
 else {
-validate98.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate100.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate98.errors = vErrors;
+validate100.errors = vErrors;
 return errors === 0;
 }
 
 const schema161 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
 const schema162 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate104(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.itemId === undefined) && (missing0 = "itemId")){
-validate102.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate104.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5060,12 +5060,12 @@ if(errors === _errs2){
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate102.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate104.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate102.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate104.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5074,11 +5074,11 @@ return false;
 }
 }
 else {
-validate102.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate104.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate102.errors = vErrors;
+validate104.errors = vErrors;
 return errors === 0;
 }
 
@@ -5090,7 +5090,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))){
+if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))){
 validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -5759,7 +5759,7 @@ if(typeof data32 !== "string"){
 validate61.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((data32 === "INVALID_JSON") || (data32 === "INVALID_MESSAGE")) || (data32 === "INVALID_REQUEST")) || (data32 === "METHOD_NOT_FOUND")) || (data32 === "REQUEST_CANCELLED")) || (data32 === "MESSAGE_TOO_LARGE")) || (data32 === "UNAUTHENTICATED")) || (data32 === "AUTH_FAILED")) || (data32 === "AUTH_TIMEOUT")) || (data32 === "AUTH_RATE_LIMITED")) || (data32 === "FORBIDDEN")) || (data32 === "STEP_UP_REQUIRED")) || (data32 === "RATE_LIMITED")) || (data32 === "PROTOCOL_VERSION_MISMATCH")) || (data32 === "SESSION_NOT_FOUND")) || (data32 === "SESSION_ARCHIVED")) || (data32 === "INVALID_STATE")) || (data32 === "TURN_IN_PROGRESS")) || (data32 === "NO_ACTIVE_TURN")) || (data32 === "QUESTION_NOT_FOUND")) || (data32 === "FILE_NOT_FOUND")) || (data32 === "ITERATION_NOT_FOUND")) || (data32 === "PATH_OUTSIDE_WORKSPACE")) || (data32 === "FILE_TOO_LARGE")) || (data32 === "RANGE_NOT_SATISFIABLE")) || (data32 === "QUOTA_EXCEEDED")) || (data32 === "UNSUPPORTED_MEDIA_TYPE")) || (data32 === "OBJECTS_UNAVAILABLE")) || (data32 === "QUEUE_FULL")) || (data32 === "TURN_NOT_QUEUED")) || (data32 === "AGENT_NOT_FOUND")) || (data32 === "AGENT_UNAVAILABLE")) || (data32 === "AGENT_FAILED")) || (data32 === "UPSTREAM_TIMEOUT")) || (data32 === "GATEWAY_RESTARTED")) || (data32 === "INSUFFICIENT_CREDITS")) || (data32 === "BUDGET_EXCEEDED")) || (data32 === "MEMBER_NOT_FOUND")) || (data32 === "LAST_OWNER")) || (data32 === "TENANT_SUSPENDED")) || (data32 === "TENANT_ARCHIVED")) || (data32 === "NOT_FOUND")) || (data32 === "CONFLICT")) || (data32 === "VERSION_CONFLICT")) || (data32 === "PRECONDITION_FAILED")) || (data32 === "INTEGRATION_NOT_CONNECTED")) || (data32 === "INTEGRATION_REFUSED")) || (data32 === "INTEGRATION_UNAVAILABLE")) || (data32 === "CONFIG_UNAVAILABLE")) || (data32 === "COMPACTED")) || (data32 === "SLOW_CONSUMER")) || (data32 === "SHUTTING_DOWN")) || (data32 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data32 === "INVALID_JSON") || (data32 === "INVALID_MESSAGE")) || (data32 === "INVALID_REQUEST")) || (data32 === "METHOD_NOT_FOUND")) || (data32 === "REQUEST_CANCELLED")) || (data32 === "MESSAGE_TOO_LARGE")) || (data32 === "UNAUTHENTICATED")) || (data32 === "AUTH_FAILED")) || (data32 === "AUTH_TIMEOUT")) || (data32 === "AUTH_RATE_LIMITED")) || (data32 === "FORBIDDEN")) || (data32 === "STEP_UP_REQUIRED")) || (data32 === "RATE_LIMITED")) || (data32 === "PROTOCOL_VERSION_MISMATCH")) || (data32 === "SESSION_NOT_FOUND")) || (data32 === "SESSION_ARCHIVED")) || (data32 === "INVALID_STATE")) || (data32 === "TURN_IN_PROGRESS")) || (data32 === "NO_ACTIVE_TURN")) || (data32 === "QUESTION_NOT_FOUND")) || (data32 === "FILE_NOT_FOUND")) || (data32 === "ITERATION_NOT_FOUND")) || (data32 === "PATH_OUTSIDE_WORKSPACE")) || (data32 === "FILE_TOO_LARGE")) || (data32 === "RANGE_NOT_SATISFIABLE")) || (data32 === "QUOTA_EXCEEDED")) || (data32 === "UNSUPPORTED_MEDIA_TYPE")) || (data32 === "OBJECTS_UNAVAILABLE")) || (data32 === "QUEUE_FULL")) || (data32 === "TURN_NOT_QUEUED")) || (data32 === "AGENT_NOT_FOUND")) || (data32 === "AGENT_UNAVAILABLE")) || (data32 === "AGENT_FAILED")) || (data32 === "UPSTREAM_TIMEOUT")) || (data32 === "GATEWAY_RESTARTED")) || (data32 === "INSUFFICIENT_CREDITS")) || (data32 === "BUDGET_EXCEEDED")) || (data32 === "ROOM_NOT_FOUND")) || (data32 === "ROOM_EXISTS")) || (data32 === "ROOM_FULL")) || (data32 === "JOIN_DENIED")) || (data32 === "EVENT_NOT_ALLOWED")) || (data32 === "VALIDATION_FAILED")) || (data32 === "MEMBER_NOT_FOUND")) || (data32 === "LAST_OWNER")) || (data32 === "TENANT_SUSPENDED")) || (data32 === "TENANT_ARCHIVED")) || (data32 === "NOT_FOUND")) || (data32 === "CONFLICT")) || (data32 === "VERSION_CONFLICT")) || (data32 === "PRECONDITION_FAILED")) || (data32 === "INTEGRATION_NOT_CONNECTED")) || (data32 === "INTEGRATION_REFUSED")) || (data32 === "INTEGRATION_UNAVAILABLE")) || (data32 === "CONFIG_UNAVAILABLE")) || (data32 === "COMPACTED")) || (data32 === "SLOW_CONSUMER")) || (data32 === "SHUTTING_DOWN")) || (data32 === "INTERNAL"))){
 validate61.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -6847,14 +6847,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.created"] !== undefined){
-let data95 = data["automation.created"];
+if(data["room.changed"] !== undefined){
 const _errs204 = errors;
-if(errors === _errs204){
-if(!(data95 && typeof data95 == "object" && !Array.isArray(data95))){
-validate61.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate76(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs204 === errors;
 }
@@ -6862,12 +6859,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.changed"] !== undefined){
-let data96 = data["automation.changed"];
+if(data["room.deleted"] !== undefined){
+const _errs205 = errors;
+if(!(validate76(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs205 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.created"] !== undefined){
+let data97 = data["automation.created"];
 const _errs206 = errors;
 if(errors === _errs206){
-if(!(data96 && typeof data96 == "object" && !Array.isArray(data96))){
-validate61.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data97 && typeof data97 == "object" && !Array.isArray(data97))){
+validate61.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6877,12 +6886,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.paused"] !== undefined){
-let data97 = data["automation.paused"];
+if(data["automation.changed"] !== undefined){
+let data98 = data["automation.changed"];
 const _errs208 = errors;
 if(errors === _errs208){
-if(!(data97 && typeof data97 == "object" && !Array.isArray(data97))){
-validate61.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data98 && typeof data98 == "object" && !Array.isArray(data98))){
+validate61.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6892,12 +6901,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data98 = data["automation.resumed"];
+if(data["automation.paused"] !== undefined){
+let data99 = data["automation.paused"];
 const _errs210 = errors;
 if(errors === _errs210){
-if(!(data98 && typeof data98 == "object" && !Array.isArray(data98))){
-validate61.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data99 && typeof data99 == "object" && !Array.isArray(data99))){
+validate61.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6907,12 +6916,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data99 = data["automation.deleted"];
+if(data["automation.resumed"] !== undefined){
+let data100 = data["automation.resumed"];
 const _errs212 = errors;
 if(errors === _errs212){
-if(!(data99 && typeof data99 == "object" && !Array.isArray(data99))){
-validate61.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data100 && typeof data100 == "object" && !Array.isArray(data100))){
+validate61.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6922,25 +6931,40 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data100 = data["automation_run.created"];
+if(data["automation.deleted"] !== undefined){
+let data101 = data["automation.deleted"];
 const _errs214 = errors;
 if(errors === _errs214){
-if(data100 && typeof data100 == "object" && !Array.isArray(data100)){
+if(!(data101 && typeof data101 == "object" && !Array.isArray(data101))){
+validate61.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs214 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data102 = data["automation_run.created"];
+const _errs216 = errors;
+if(errors === _errs216){
+if(data102 && typeof data102 == "object" && !Array.isArray(data102)){
 let missing18;
-if(((data100.runId === undefined) && (missing18 = "runId")) || ((data100.cause === undefined) && (missing18 = "cause"))){
+if(((data102.runId === undefined) && (missing18 = "runId")) || ((data102.cause === undefined) && (missing18 = "cause"))){
 validate61.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data100.runId !== undefined){
-let data101 = data100.runId;
-const _errs216 = errors;
-const _errs217 = errors;
-if(errors === _errs217){
-if(errors === _errs217){
-if(typeof data101 === "string"){
-if(!pattern0.test(data101)){
+if(data102.runId !== undefined){
+let data103 = data102.runId;
+const _errs218 = errors;
+const _errs219 = errors;
+if(errors === _errs219){
+if(errors === _errs219){
+if(typeof data103 === "string"){
+if(!pattern0.test(data103)){
 validate61.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -6951,24 +6975,24 @@ return false;
 }
 }
 }
-var valid45 = _errs216 === errors;
+var valid45 = _errs218 === errors;
 }
 else {
 var valid45 = true;
 }
 if(valid45){
-if(data100.cause !== undefined){
-let data102 = data100.cause;
-const _errs219 = errors;
-if(typeof data102 !== "string"){
+if(data102.cause !== undefined){
+let data104 = data102.cause;
+const _errs221 = errors;
+if(typeof data104 !== "string"){
 validate61.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data102 === "schedule") || (data102 === "interval")) || (data102 === "event")) || (data102 === "webhook")) || (data102 === "user"))){
+if(!(((((data104 === "schedule") || (data104 === "interval")) || (data104 === "event")) || (data104 === "webhook")) || (data104 === "user"))){
 validate61.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema143.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid45 = _errs219 === errors;
+var valid45 = _errs221 === errors;
 }
 else {
 var valid45 = true;
@@ -6981,55 +7005,55 @@ validate61.errors = [{instancePath:instancePath+"/automation_run.created",schema
 return false;
 }
 }
-var valid0 = _errs214 === errors;
+var valid0 = _errs216 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs222 = errors;
-if(!(validate83(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+const _errs224 = errors;
+if(!(validate85(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs222 === errors;
+var valid0 = _errs224 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs223 = errors;
-if(!(validate83(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+const _errs225 = errors;
+if(!(validate85(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs223 === errors;
+var valid0 = _errs225 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data105 = data["automation_run.decided"];
-const _errs224 = errors;
-if(errors === _errs224){
-if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
+let data107 = data["automation_run.decided"];
+const _errs226 = errors;
+if(errors === _errs226){
+if(data107 && typeof data107 == "object" && !Array.isArray(data107)){
 let missing19;
-if(((data105.runId === undefined) && (missing19 = "runId")) || ((data105.approved === undefined) && (missing19 = "approved"))){
+if(((data107.runId === undefined) && (missing19 = "runId")) || ((data107.approved === undefined) && (missing19 = "approved"))){
 validate61.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data105.runId !== undefined){
-let data106 = data105.runId;
-const _errs226 = errors;
-const _errs227 = errors;
-if(errors === _errs227){
-if(errors === _errs227){
-if(typeof data106 === "string"){
-if(!pattern0.test(data106)){
+if(data107.runId !== undefined){
+let data108 = data107.runId;
+const _errs228 = errors;
+const _errs229 = errors;
+if(errors === _errs229){
+if(errors === _errs229){
+if(typeof data108 === "string"){
+if(!pattern0.test(data108)){
 validate61.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7040,19 +7064,19 @@ return false;
 }
 }
 }
-var valid48 = _errs226 === errors;
+var valid48 = _errs228 === errors;
 }
 else {
 var valid48 = true;
 }
 if(valid48){
-if(data105.approved !== undefined){
-const _errs229 = errors;
-if(typeof data105.approved !== "boolean"){
+if(data107.approved !== undefined){
+const _errs231 = errors;
+if(typeof data107.approved !== "boolean"){
 validate61.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid48 = _errs229 === errors;
+var valid48 = _errs231 === errors;
 }
 else {
 var valid48 = true;
@@ -7065,43 +7089,43 @@ validate61.errors = [{instancePath:instancePath+"/automation_run.decided",schema
 return false;
 }
 }
-var valid0 = _errs224 === errors;
+var valid0 = _errs226 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs231 = errors;
-if(!(validate83(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+const _errs233 = errors;
+if(!(validate85(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs231 === errors;
+var valid0 = _errs233 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data109 = data["automation_run.failed"];
-const _errs232 = errors;
-if(errors === _errs232){
-if(data109 && typeof data109 == "object" && !Array.isArray(data109)){
+let data111 = data["automation_run.failed"];
+const _errs234 = errors;
+if(errors === _errs234){
+if(data111 && typeof data111 == "object" && !Array.isArray(data111)){
 let missing20;
-if(((data109.runId === undefined) && (missing20 = "runId")) || ((data109.code === undefined) && (missing20 = "code"))){
+if(((data111.runId === undefined) && (missing20 = "runId")) || ((data111.code === undefined) && (missing20 = "code"))){
 validate61.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data109.runId !== undefined){
-let data110 = data109.runId;
-const _errs234 = errors;
-const _errs235 = errors;
-if(errors === _errs235){
-if(errors === _errs235){
-if(typeof data110 === "string"){
-if(!pattern0.test(data110)){
+if(data111.runId !== undefined){
+let data112 = data111.runId;
+const _errs236 = errors;
+const _errs237 = errors;
+if(errors === _errs237){
+if(errors === _errs237){
+if(typeof data112 === "string"){
+if(!pattern0.test(data112)){
 validate61.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7112,24 +7136,24 @@ return false;
 }
 }
 }
-var valid50 = _errs234 === errors;
+var valid50 = _errs236 === errors;
 }
 else {
 var valid50 = true;
 }
 if(valid50){
-if(data109.code !== undefined){
-let data111 = data109.code;
-const _errs237 = errors;
-if(typeof data111 !== "string"){
+if(data111.code !== undefined){
+let data113 = data111.code;
+const _errs239 = errors;
+if(typeof data113 !== "string"){
 validate61.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((data111 === "INVALID_JSON") || (data111 === "INVALID_MESSAGE")) || (data111 === "INVALID_REQUEST")) || (data111 === "METHOD_NOT_FOUND")) || (data111 === "REQUEST_CANCELLED")) || (data111 === "MESSAGE_TOO_LARGE")) || (data111 === "UNAUTHENTICATED")) || (data111 === "AUTH_FAILED")) || (data111 === "AUTH_TIMEOUT")) || (data111 === "AUTH_RATE_LIMITED")) || (data111 === "FORBIDDEN")) || (data111 === "STEP_UP_REQUIRED")) || (data111 === "RATE_LIMITED")) || (data111 === "PROTOCOL_VERSION_MISMATCH")) || (data111 === "SESSION_NOT_FOUND")) || (data111 === "SESSION_ARCHIVED")) || (data111 === "INVALID_STATE")) || (data111 === "TURN_IN_PROGRESS")) || (data111 === "NO_ACTIVE_TURN")) || (data111 === "QUESTION_NOT_FOUND")) || (data111 === "FILE_NOT_FOUND")) || (data111 === "ITERATION_NOT_FOUND")) || (data111 === "PATH_OUTSIDE_WORKSPACE")) || (data111 === "FILE_TOO_LARGE")) || (data111 === "RANGE_NOT_SATISFIABLE")) || (data111 === "QUOTA_EXCEEDED")) || (data111 === "UNSUPPORTED_MEDIA_TYPE")) || (data111 === "OBJECTS_UNAVAILABLE")) || (data111 === "QUEUE_FULL")) || (data111 === "TURN_NOT_QUEUED")) || (data111 === "AGENT_NOT_FOUND")) || (data111 === "AGENT_UNAVAILABLE")) || (data111 === "AGENT_FAILED")) || (data111 === "UPSTREAM_TIMEOUT")) || (data111 === "GATEWAY_RESTARTED")) || (data111 === "INSUFFICIENT_CREDITS")) || (data111 === "BUDGET_EXCEEDED")) || (data111 === "MEMBER_NOT_FOUND")) || (data111 === "LAST_OWNER")) || (data111 === "TENANT_SUSPENDED")) || (data111 === "TENANT_ARCHIVED")) || (data111 === "NOT_FOUND")) || (data111 === "CONFLICT")) || (data111 === "VERSION_CONFLICT")) || (data111 === "PRECONDITION_FAILED")) || (data111 === "INTEGRATION_NOT_CONNECTED")) || (data111 === "INTEGRATION_REFUSED")) || (data111 === "INTEGRATION_UNAVAILABLE")) || (data111 === "CONFIG_UNAVAILABLE")) || (data111 === "COMPACTED")) || (data111 === "SLOW_CONSUMER")) || (data111 === "SHUTTING_DOWN")) || (data111 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data113 === "INVALID_JSON") || (data113 === "INVALID_MESSAGE")) || (data113 === "INVALID_REQUEST")) || (data113 === "METHOD_NOT_FOUND")) || (data113 === "REQUEST_CANCELLED")) || (data113 === "MESSAGE_TOO_LARGE")) || (data113 === "UNAUTHENTICATED")) || (data113 === "AUTH_FAILED")) || (data113 === "AUTH_TIMEOUT")) || (data113 === "AUTH_RATE_LIMITED")) || (data113 === "FORBIDDEN")) || (data113 === "STEP_UP_REQUIRED")) || (data113 === "RATE_LIMITED")) || (data113 === "PROTOCOL_VERSION_MISMATCH")) || (data113 === "SESSION_NOT_FOUND")) || (data113 === "SESSION_ARCHIVED")) || (data113 === "INVALID_STATE")) || (data113 === "TURN_IN_PROGRESS")) || (data113 === "NO_ACTIVE_TURN")) || (data113 === "QUESTION_NOT_FOUND")) || (data113 === "FILE_NOT_FOUND")) || (data113 === "ITERATION_NOT_FOUND")) || (data113 === "PATH_OUTSIDE_WORKSPACE")) || (data113 === "FILE_TOO_LARGE")) || (data113 === "RANGE_NOT_SATISFIABLE")) || (data113 === "QUOTA_EXCEEDED")) || (data113 === "UNSUPPORTED_MEDIA_TYPE")) || (data113 === "OBJECTS_UNAVAILABLE")) || (data113 === "QUEUE_FULL")) || (data113 === "TURN_NOT_QUEUED")) || (data113 === "AGENT_NOT_FOUND")) || (data113 === "AGENT_UNAVAILABLE")) || (data113 === "AGENT_FAILED")) || (data113 === "UPSTREAM_TIMEOUT")) || (data113 === "GATEWAY_RESTARTED")) || (data113 === "INSUFFICIENT_CREDITS")) || (data113 === "BUDGET_EXCEEDED")) || (data113 === "ROOM_NOT_FOUND")) || (data113 === "ROOM_EXISTS")) || (data113 === "ROOM_FULL")) || (data113 === "JOIN_DENIED")) || (data113 === "EVENT_NOT_ALLOWED")) || (data113 === "VALIDATION_FAILED")) || (data113 === "MEMBER_NOT_FOUND")) || (data113 === "LAST_OWNER")) || (data113 === "TENANT_SUSPENDED")) || (data113 === "TENANT_ARCHIVED")) || (data113 === "NOT_FOUND")) || (data113 === "CONFLICT")) || (data113 === "VERSION_CONFLICT")) || (data113 === "PRECONDITION_FAILED")) || (data113 === "INTEGRATION_NOT_CONNECTED")) || (data113 === "INTEGRATION_REFUSED")) || (data113 === "INTEGRATION_UNAVAILABLE")) || (data113 === "CONFIG_UNAVAILABLE")) || (data113 === "COMPACTED")) || (data113 === "SLOW_CONSUMER")) || (data113 === "SHUTTING_DOWN")) || (data113 === "INTERNAL"))){
 validate61.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid50 = _errs237 === errors;
+var valid50 = _errs239 === errors;
 }
 else {
 var valid50 = true;
@@ -7142,41 +7166,41 @@ validate61.errors = [{instancePath:instancePath+"/automation_run.failed",schemaP
 return false;
 }
 }
-var valid0 = _errs232 === errors;
+var valid0 = _errs234 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs240 = errors;
-if(!(validate83(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+const _errs242 = errors;
+if(!(validate85(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs240 === errors;
+var valid0 = _errs242 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data113 = data["file.uploaded"];
-const _errs241 = errors;
-if(errors === _errs241){
-if(data113 && typeof data113 == "object" && !Array.isArray(data113)){
+let data115 = data["file.uploaded"];
+const _errs243 = errors;
+if(errors === _errs243){
+if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
 let missing21;
-if((((data113.mimeType === undefined) && (missing21 = "mimeType")) || ((data113.size === undefined) && (missing21 = "size"))) || ((data113.hash === undefined) && (missing21 = "hash"))){
+if((((data115.mimeType === undefined) && (missing21 = "mimeType")) || ((data115.size === undefined) && (missing21 = "size"))) || ((data115.hash === undefined) && (missing21 = "hash"))){
 validate61.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data113.mimeType !== undefined){
-let data114 = data113.mimeType;
-const _errs243 = errors;
-if(errors === _errs243){
-if(typeof data114 === "string"){
-if(data114.length > 127 && func2(data114) > 127){
+if(data115.mimeType !== undefined){
+let data116 = data115.mimeType;
+const _errs245 = errors;
+if(errors === _errs245){
+if(typeof data116 === "string"){
+if(data116.length > 127 && func2(data116) > 127){
 validate61.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -7186,41 +7210,41 @@ validate61.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schema
 return false;
 }
 }
-var valid53 = _errs243 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-if(data113.size !== undefined){
-let data115 = data113.size;
-const _errs245 = errors;
-const _errs246 = errors;
-if(!(((typeof data115 == "number") && (!(data115 % 1) && !isNaN(data115))) && (isFinite(data115)))){
-validate61.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs246){
-if((typeof data115 == "number") && (isFinite(data115))){
-if(data115 < 0 || isNaN(data115)){
-validate61.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
 var valid53 = _errs245 === errors;
 }
 else {
 var valid53 = true;
 }
 if(valid53){
-if(data113.hash !== undefined){
-let data116 = data113.hash;
+if(data115.size !== undefined){
+let data117 = data115.size;
+const _errs247 = errors;
 const _errs248 = errors;
-const _errs249 = errors;
-if(errors === _errs249){
-if(typeof data116 === "string"){
-if(!pattern60.test(data116)){
+if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
+validate61.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs248){
+if((typeof data117 == "number") && (isFinite(data117))){
+if(data117 < 0 || isNaN(data117)){
+validate61.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid53 = _errs247 === errors;
+}
+else {
+var valid53 = true;
+}
+if(valid53){
+if(data115.hash !== undefined){
+let data118 = data115.hash;
+const _errs250 = errors;
+const _errs251 = errors;
+if(errors === _errs251){
+if(typeof data118 === "string"){
+if(!pattern60.test(data118)){
 validate61.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -7230,7 +7254,7 @@ validate61.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath
 return false;
 }
 }
-var valid53 = _errs248 === errors;
+var valid53 = _errs250 === errors;
 }
 else {
 var valid53 = true;
@@ -7244,33 +7268,18 @@ validate61.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs241 === errors;
+var valid0 = _errs243 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data117 = data["file.deleted"];
-const _errs251 = errors;
-if(errors === _errs251){
-if(!(data117 && typeof data117 == "object" && !Array.isArray(data117))){
-validate61.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs251 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["file.restored"] !== undefined){
-let data118 = data["file.restored"];
+let data119 = data["file.deleted"];
 const _errs253 = errors;
 if(errors === _errs253){
-if(!(data118 && typeof data118 == "object" && !Array.isArray(data118))){
-validate61.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data119 && typeof data119 == "object" && !Array.isArray(data119))){
+validate61.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7280,12 +7289,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.purged"] !== undefined){
-let data119 = data["file.purged"];
+if(data["file.restored"] !== undefined){
+let data120 = data["file.restored"];
 const _errs255 = errors;
 if(errors === _errs255){
-if(!(data119 && typeof data119 == "object" && !Array.isArray(data119))){
-validate61.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
+validate61.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7295,24 +7304,39 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.signed"] !== undefined){
-let data120 = data["file.signed"];
+if(data["file.purged"] !== undefined){
+let data121 = data["file.purged"];
 const _errs257 = errors;
 if(errors === _errs257){
-if(data120 && typeof data120 == "object" && !Array.isArray(data120)){
+if(!(data121 && typeof data121 == "object" && !Array.isArray(data121))){
+validate61.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs257 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["file.signed"] !== undefined){
+let data122 = data["file.signed"];
+const _errs259 = errors;
+if(errors === _errs259){
+if(data122 && typeof data122 == "object" && !Array.isArray(data122)){
 let missing22;
-if((data120.expiresAt === undefined) && (missing22 = "expiresAt")){
+if((data122.expiresAt === undefined) && (missing22 = "expiresAt")){
 validate61.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data120.expiresAt !== undefined){
-let data121 = data120.expiresAt;
-const _errs260 = errors;
-if(errors === _errs260){
-if(errors === _errs260){
-if(typeof data121 === "string"){
-if(!pattern61.test(data121)){
+if(data122.expiresAt !== undefined){
+let data123 = data122.expiresAt;
+const _errs262 = errors;
+if(errors === _errs262){
+if(errors === _errs262){
+if(typeof data123 === "string"){
+if(!pattern61.test(data123)){
 validate61.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -7331,31 +7355,31 @@ validate61.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs257 === errors;
+var valid0 = _errs259 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data122 = data["credits.spent"];
-const _errs262 = errors;
-if(errors === _errs262){
-if(data122 && typeof data122 == "object" && !Array.isArray(data122)){
+let data124 = data["credits.spent"];
+const _errs264 = errors;
+if(errors === _errs264){
+if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
 let missing23;
-if(((data122.turnId === undefined) && (missing23 = "turnId")) || ((data122.amount === undefined) && (missing23 = "amount"))){
+if(((data124.turnId === undefined) && (missing23 = "turnId")) || ((data124.amount === undefined) && (missing23 = "amount"))){
 validate61.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data122.turnId !== undefined){
-let data123 = data122.turnId;
-const _errs264 = errors;
-const _errs265 = errors;
-if(errors === _errs265){
-if(errors === _errs265){
-if(typeof data123 === "string"){
-if(!pattern0.test(data123)){
+if(data124.turnId !== undefined){
+let data125 = data124.turnId;
+const _errs266 = errors;
+const _errs267 = errors;
+if(errors === _errs267){
+if(errors === _errs267){
+if(typeof data125 === "string"){
+if(!pattern0.test(data125)){
 validate61.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7366,19 +7390,19 @@ return false;
 }
 }
 }
-var valid58 = _errs264 === errors;
+var valid58 = _errs266 === errors;
 }
 else {
 var valid58 = true;
 }
 if(valid58){
-if(data122.amount !== undefined){
-let data124 = data122.amount;
-const _errs267 = errors;
-const _errs268 = errors;
-if(errors === _errs268){
-if(typeof data124 === "string"){
-if(!pattern4.test(data124)){
+if(data124.amount !== undefined){
+let data126 = data124.amount;
+const _errs269 = errors;
+const _errs270 = errors;
+if(errors === _errs270){
+if(typeof data126 === "string"){
+if(!pattern4.test(data126)){
 validate61.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -7388,7 +7412,7 @@ validate61.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPa
 return false;
 }
 }
-var valid58 = _errs267 === errors;
+var valid58 = _errs269 === errors;
 }
 else {
 var valid58 = true;
@@ -7401,29 +7425,29 @@ validate61.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs262 === errors;
+var valid0 = _errs264 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data125 = data["credits.granted"];
-const _errs270 = errors;
-if(errors === _errs270){
-if(data125 && typeof data125 == "object" && !Array.isArray(data125)){
+let data127 = data["credits.granted"];
+const _errs272 = errors;
+if(errors === _errs272){
+if(data127 && typeof data127 == "object" && !Array.isArray(data127)){
 let missing24;
-if((data125.amount === undefined) && (missing24 = "amount")){
+if((data127.amount === undefined) && (missing24 = "amount")){
 validate61.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data125.amount !== undefined){
-let data126 = data125.amount;
-const _errs273 = errors;
-if(errors === _errs273){
-if(typeof data126 === "string"){
-if(!pattern4.test(data126)){
+if(data127.amount !== undefined){
+let data128 = data127.amount;
+const _errs275 = errors;
+if(errors === _errs275){
+if(typeof data128 === "string"){
+if(!pattern4.test(data128)){
 validate61.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -7441,45 +7465,45 @@ validate61.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs270 === errors;
+var valid0 = _errs272 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data127 = data["budget.changed"];
-const _errs275 = errors;
-if(errors === _errs275){
-if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+let data129 = data["budget.changed"];
+const _errs277 = errors;
+if(errors === _errs277){
+if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
 validate61.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs275 === errors;
+var valid0 = _errs277 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data128 = data["budget.exceeded"];
-const _errs277 = errors;
-if(errors === _errs277){
-if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
+let data130 = data["budget.exceeded"];
+const _errs279 = errors;
+if(errors === _errs279){
+if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
 let missing25;
-if((data128.period === undefined) && (missing25 = "period")){
+if((data130.period === undefined) && (missing25 = "period")){
 validate61.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data128.period !== undefined){
-let data129 = data128.period;
-if(typeof data129 !== "string"){
+if(data130.period !== undefined){
+let data131 = data130.period;
+if(typeof data131 !== "string"){
 validate61.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data129 === "day") || (data129 === "month"))){
+if(!((data131 === "day") || (data131 === "month"))){
 validate61.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema95.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -7491,39 +7515,15 @@ validate61.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs277 === errors;
+var valid0 = _errs279 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["setting.changed"] !== undefined){
-const _errs281 = errors;
-if(!(validate76(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs281 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["setting.deleted"] !== undefined){
-const _errs282 = errors;
-if(!(validate76(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs282 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["project.changed"] !== undefined){
 const _errs283 = errors;
-if(!(validate76(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
+if(!(validate76(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7533,9 +7533,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs284 = errors;
-if(!(validate76(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+if(!(validate76(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7545,9 +7545,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs285 = errors;
-if(!(validate76(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+if(!(validate76(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7557,9 +7557,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs286 = errors;
-if(!(validate76(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate76(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7569,9 +7569,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs287 = errors;
-if(!(validate76(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate76(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7581,9 +7581,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["skill.deleted"] !== undefined){
 const _errs288 = errors;
-if(!(validate76(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate76(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7593,9 +7593,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["device.changed"] !== undefined){
 const _errs289 = errors;
-if(!(validate76(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate76(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7605,9 +7605,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["device.deleted"] !== undefined){
 const _errs290 = errors;
-if(!(validate76(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate76(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
 vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
 errors = vErrors.length;
 }
@@ -7617,56 +7617,80 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data140 = data["configuration.skipped"];
+if(data["configuration.changed"] !== undefined){
 const _errs291 = errors;
-if(errors === _errs291){
-if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
+if(!(validate76(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs291 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs292 = errors;
+if(!(validate76(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs292 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data142 = data["configuration.skipped"];
+const _errs293 = errors;
+if(errors === _errs293){
+if(data142 && typeof data142 == "object" && !Array.isArray(data142)){
 let missing26;
-if(((data140.afterRevision === undefined) && (missing26 = "afterRevision")) || ((data140.untilRevision === undefined) && (missing26 = "untilRevision"))){
+if(((data142.afterRevision === undefined) && (missing26 = "afterRevision")) || ((data142.untilRevision === undefined) && (missing26 = "untilRevision"))){
 validate61.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data140.afterRevision !== undefined){
-let data141 = data140.afterRevision;
-const _errs293 = errors;
-const _errs294 = errors;
-if(!(((typeof data141 == "number") && (!(data141 % 1) && !isNaN(data141))) && (isFinite(data141)))){
+if(data142.afterRevision !== undefined){
+let data143 = data142.afterRevision;
+const _errs295 = errors;
+const _errs296 = errors;
+if(!(((typeof data143 == "number") && (!(data143 % 1) && !isNaN(data143))) && (isFinite(data143)))){
 validate61.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs294){
-if((typeof data141 == "number") && (isFinite(data141))){
-if(data141 < 0 || isNaN(data141)){
+if(errors === _errs296){
+if((typeof data143 == "number") && (isFinite(data143))){
+if(data143 < 0 || isNaN(data143)){
 validate61.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid64 = _errs293 === errors;
+var valid64 = _errs295 === errors;
 }
 else {
 var valid64 = true;
 }
 if(valid64){
-if(data140.untilRevision !== undefined){
-let data142 = data140.untilRevision;
-const _errs296 = errors;
-const _errs297 = errors;
-if(!(((typeof data142 == "number") && (!(data142 % 1) && !isNaN(data142))) && (isFinite(data142)))){
+if(data142.untilRevision !== undefined){
+let data144 = data142.untilRevision;
+const _errs298 = errors;
+const _errs299 = errors;
+if(!(((typeof data144 == "number") && (!(data144 % 1) && !isNaN(data144))) && (isFinite(data144)))){
 validate61.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs297){
-if((typeof data142 == "number") && (isFinite(data142))){
-if(data142 < 0 || isNaN(data142)){
+if(errors === _errs299){
+if((typeof data144 == "number") && (isFinite(data144))){
+if(data144 < 0 || isNaN(data144)){
 validate61.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid64 = _errs296 === errors;
+var valid64 = _errs298 === errors;
 }
 else {
 var valid64 = true;
@@ -7679,29 +7703,29 @@ validate61.errors = [{instancePath:instancePath+"/configuration.skipped",schemaP
 return false;
 }
 }
-var valid0 = _errs291 === errors;
+var valid0 = _errs293 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data143 = data["access.denied"];
-const _errs299 = errors;
-if(errors === _errs299){
-if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
+let data145 = data["access.denied"];
+const _errs301 = errors;
+if(errors === _errs301){
+if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
 let missing27;
-if(((data143.action === undefined) && (missing27 = "action")) || ((data143.count === undefined) && (missing27 = "count"))){
+if(((data145.action === undefined) && (missing27 = "action")) || ((data145.count === undefined) && (missing27 = "count"))){
 validate61.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data143.action !== undefined){
-let data144 = data143.action;
-const _errs301 = errors;
-if(errors === _errs301){
-if(typeof data144 === "string"){
-if(data144.length > 128 && func2(data144) > 128){
+if(data145.action !== undefined){
+let data146 = data145.action;
+const _errs303 = errors;
+if(errors === _errs303){
+if(typeof data146 === "string"){
+if(data146.length > 128 && func2(data146) > 128){
 validate61.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -7711,29 +7735,29 @@ validate61.errors = [{instancePath:instancePath+"/access.denied/action",schemaPa
 return false;
 }
 }
-var valid67 = _errs301 === errors;
+var valid67 = _errs303 === errors;
 }
 else {
 var valid67 = true;
 }
 if(valid67){
-if(data143.count !== undefined){
-let data145 = data143.count;
-const _errs303 = errors;
-const _errs304 = errors;
-if(!(((typeof data145 == "number") && (!(data145 % 1) && !isNaN(data145))) && (isFinite(data145)))){
+if(data145.count !== undefined){
+let data147 = data145.count;
+const _errs305 = errors;
+const _errs306 = errors;
+if(!(((typeof data147 == "number") && (!(data147 % 1) && !isNaN(data147))) && (isFinite(data147)))){
 validate61.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs304){
-if((typeof data145 == "number") && (isFinite(data145))){
-if(data145 < 0 || isNaN(data145)){
+if(errors === _errs306){
+if((typeof data147 == "number") && (isFinite(data147))){
+if(data147 < 0 || isNaN(data147)){
 validate61.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid67 = _errs303 === errors;
+var valid67 = _errs305 === errors;
 }
 else {
 var valid67 = true;
@@ -7746,40 +7770,16 @@ validate61.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs299 === errors;
+var valid0 = _errs301 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["job.dead"] !== undefined){
-const _errs306 = errors;
-if(!(validate98(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate98.errors : vErrors.concat(validate98.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs306 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs307 = errors;
-if(!(validate98(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate98.errors : vErrors.concat(validate98.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs307 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
 const _errs308 = errors;
-if(!(validate98(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate98.errors : vErrors.concat(validate98.errors);
+if(!(validate100(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs308 === errors;
@@ -7788,10 +7788,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["notification.created"] !== undefined){
+if(data["job.cancelled"] !== undefined){
 const _errs309 = errors;
-if(!(validate102(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+if(!(validate100(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs309 === errors;
@@ -7800,10 +7800,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["notification.read"] !== undefined){
+if(data["job.retried"] !== undefined){
 const _errs310 = errors;
-if(!(validate102(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+if(!(validate100(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs310 === errors;
@@ -7812,14 +7812,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["notification.all_read"] !== undefined){
-let data151 = data["notification.all_read"];
+if(data["notification.created"] !== undefined){
 const _errs311 = errors;
-if(errors === _errs311){
-if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
-validate61.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate104(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
+vErrors = vErrors === null ? validate104.errors : vErrors.concat(validate104.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs311 === errors;
 }
@@ -7827,23 +7824,50 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["notification.closed"] !== undefined){
-let data152 = data["notification.closed"];
+if(data["notification.read"] !== undefined){
+const _errs312 = errors;
+if(!(validate104(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
+vErrors = vErrors === null ? validate104.errors : vErrors.concat(validate104.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs312 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["notification.all_read"] !== undefined){
+let data153 = data["notification.all_read"];
 const _errs313 = errors;
 if(errors === _errs313){
-if(data152 && typeof data152 == "object" && !Array.isArray(data152)){
+if(!(data153 && typeof data153 == "object" && !Array.isArray(data153))){
+validate61.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs313 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["notification.closed"] !== undefined){
+let data154 = data["notification.closed"];
+const _errs315 = errors;
+if(errors === _errs315){
+if(data154 && typeof data154 == "object" && !Array.isArray(data154)){
 let missing28;
-if((data152.key === undefined) && (missing28 = "key")){
+if((data154.key === undefined) && (missing28 = "key")){
 validate61.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data152.key !== undefined){
-let data153 = data152.key;
-const _errs315 = errors;
-if(errors === _errs315){
-if(typeof data153 === "string"){
-if(data153.length > 512 && func2(data153) > 512){
+if(data154.key !== undefined){
+let data155 = data154.key;
+const _errs317 = errors;
+if(errors === _errs317){
+if(typeof data155 === "string"){
+if(data155.length > 512 && func2(data155) > 512){
 validate61.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -7861,10 +7885,12 @@ validate61.errors = [{instancePath:instancePath+"/notification.closed",schemaPat
 return false;
 }
 }
-var valid0 = _errs313 === errors;
+var valid0 = _errs315 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -7976,11 +8002,11 @@ validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const PushMessage = validate105;
+export const PushMessage = validate107;
 const schema163 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
 const schema164 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
-function validate105(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate107(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
 let vErrors = null;
 let errors = 0;
@@ -7988,7 +8014,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((data.tag === undefined) && (missing0 = "tag")) || ((data.closed === undefined) && (missing0 = "closed"))) || ((data.title === undefined) && (missing0 = "title"))) || ((data.text === undefined) && (missing0 = "text"))) || ((data.subject === undefined) && (missing0 = "subject"))){
-validate105.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate107.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7998,12 +8024,12 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 1024 && func2(data0) > 1024){
-validate105.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1024 characters"}];
+validate107.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1024 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8016,7 +8042,7 @@ if(valid0){
 if(data.closed !== undefined){
 const _errs3 = errors;
 if(typeof data.closed !== "boolean"){
-validate105.errors = [{instancePath:instancePath+"/closed",schemaPath:"#/properties/closed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate107.errors = [{instancePath:instancePath+"/closed",schemaPath:"#/properties/closed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -8031,12 +8057,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data2 === "string"){
 if(data2.length > 200 && func2(data2) > 200){
-validate105.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate107.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8052,12 +8078,12 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data3 === "string"){
 if(data3.length > 4096 && func2(data3) > 4096){
-validate105.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate107.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8073,12 +8099,12 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data4 === "string"){
 if(data4.length > 512 && func2(data4) > 512){
-validate105.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate107.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8094,12 +8120,12 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data5 === "string"){
 if(data5.length > 2048 && func2(data5) > 2048){
-validate105.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+validate107.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8115,7 +8141,7 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(Array.isArray(data6)){
 if(data6.length > 2){
-validate105.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/maxItems",keyword:"maxItems",params:{limit: 2},message:"must NOT have more than 2 items"}];
+validate107.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/maxItems",keyword:"maxItems",params:{limit: 2},message:"must NOT have more than 2 items"}];
 return false;
 }
 else {
@@ -8129,7 +8155,7 @@ if(errors === _errs16){
 if(data7 && typeof data7 == "object" && !Array.isArray(data7)){
 let missing1;
 if(((data7.label === undefined) && (missing1 = "label")) || ((data7.value === undefined) && (missing1 = "value"))){
-validate105.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate107.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
@@ -8139,12 +8165,12 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(data8.length > 64 && func2(data8) > 64){
-validate105.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate107.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8160,12 +8186,12 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 16 && func2(data9) > 16){
-validate105.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16 characters"}];
+validate107.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8178,7 +8204,7 @@ var valid3 = true;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate107.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8190,7 +8216,7 @@ break;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate107.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8208,27 +8234,840 @@ var valid0 = true;
 }
 }
 else {
-validate105.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate107.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate105.errors = vErrors;
+validate107.errors = vErrors;
 return errors === 0;
 }
 
-export const ToAgentHost = validate106;
-const schema165 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"}],"$id":"spec://export/ToAgentHost"};
-const schema187 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema166 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+export const RoomsFile = validate108;
+const schema165 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema166 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"}}},"required":["name"]};
+const schema167 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema168 = {"description":"Text that tells people what a room or an event is for.","type":"string","maxLength":2000};
+const schema169 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema170 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema175 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema186 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema171 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+
+function validate110(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 1000){
+validate110.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func2(data0) > 255){
+validate110.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate110.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate110.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate110.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate110.errors = vErrors;
+return errors === 0;
+}
+
+const schema173 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema174 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern67 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
+
+function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 100){
+validate112.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 64 && func2(data0) > 64){
+validate112.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate112.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern67.test(data0)){
+validate112.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate112.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate112.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate112.errors = vErrors;
+return errors === 0;
+}
+
+const schema176 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema177 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without a definition of their own.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema180 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+
+function validate115(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate115.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 64 && func2(data0) > 64){
+validate115.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate115.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern67.test(data0)){
+validate115.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate115.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.description !== undefined){
+let data1 = data.description;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 2000 && func2(data1) > 2000){
+validate115.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+return false;
+}
+}
+else {
+validate115.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.schema !== undefined){
+let data2 = data.schema;
+const _errs7 = errors;
+if((typeof data2 !== "string" || data2.length > 2730) && func6(data2) > 16384){
+validate115.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+return false;
+}
+if(errors === _errs7){
+if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
+}
+else {
+validate115.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.history !== undefined){
+let data3 = data.history;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+let missing1;
+if(((data3.enabled === undefined) && (missing1 = "enabled")) || ((data3.limit === undefined) && (missing1 = "limit"))){
+validate115.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+return false;
+}
+else {
+if(data3.enabled !== undefined){
+const _errs13 = errors;
+if(typeof data3.enabled !== "boolean"){
+validate115.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid4 = _errs13 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data3.limit !== undefined){
+let data5 = data3.limit;
+const _errs15 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate115.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs15){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 100000 || isNaN(data5)){
+validate115.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
+return false;
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+validate115.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid4 = _errs15 === errors;
+}
+else {
+var valid4 = true;
+}
+}
+}
+}
+else {
+validate115.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate115.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate115.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 50){
+validate114.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+const _errs1 = errors;
+if(!(validate115(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate115.errors : vErrors.concat(validate115.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate114.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate114.errors = vErrors;
+return errors === 0;
+}
+
+const schema181 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema182 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives before the first event.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema185 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern71 = new RegExp("^[A-Za-z0-9._:/-]*$");
+
+function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.agentType === undefined) && (missing0 = "agentType")) || ((data.events === undefined) && (missing0 = "events"))) || ((data.answerEvent === undefined) && (missing0 = "answerEvent"))){
+validate119.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 64 && func2(data0) > 64){
+validate119.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate119.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern1.test(data0)){
+validate119.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate119.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.events !== undefined){
+let data1 = data.events;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 20){
+validate119.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate119.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(data2.length > 64 && func2(data2) > 64){
+validate119.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate119.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern67.test(data2)){
+validate119.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate119.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs6 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+}
+else {
+validate119.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.answerEvent !== undefined){
+let data3 = data.answerEvent;
+const _errs9 = errors;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(data3.length > 64 && func2(data3) > 64){
+validate119.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate119.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern71.test(data3)){
+validate119.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate119.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.instructions !== undefined){
+let data4 = data.instructions;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 10000 && func2(data4) > 10000){
+validate119.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+return false;
+}
+}
+else {
+validate119.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate119.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate118(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 5){
+validate118.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+const _errs1 = errors;
+if(!(validate119(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate118.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate118.errors = vErrors;
+return errors === 0;
+}
+
+const pattern72 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
+
+function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate109.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 200 && func2(data0) > 200){
+validate109.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate109.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate109.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.description !== undefined){
+let data1 = data.description;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 2000 && func2(data1) > 2000){
+validate109.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+return false;
+}
+}
+else {
+validate109.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxSize !== undefined){
+let data2 = data.maxSize;
+const _errs7 = errors;
+const _errs8 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate109.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs8){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 1000000 || isNaN(data2)){
+validate109.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
+return false;
+}
+else {
+if(data2 < 1 || isNaN(data2)){
+validate109.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.visibility !== undefined){
+let data3 = data.visibility;
+const _errs10 = errors;
+if(typeof data3 !== "string"){
+validate109.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data3 === "public") || (data3 === "private"))){
+validate109.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema170.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.members !== undefined){
+const _errs13 = errors;
+if(!(validate110(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
+vErrors = vErrors === null ? validate110.errors : vErrors.concat(validate110.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.defaultSubscriptions !== undefined){
+const _errs14 = errors;
+if(!(validate112(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.syncHistoryOnJoin !== undefined){
+let data6 = data.syncHistoryOnJoin;
+const _errs15 = errors;
+const _errs16 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+validate109.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs16){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 1000 || isNaN(data6)){
+validate109.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+return false;
+}
+else {
+if(data6 < 0 || isNaN(data6)){
+validate109.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.events !== undefined){
+const _errs18 = errors;
+if(!(validate114(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate114.errors : vErrors.concat(validate114.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.agents !== undefined){
+const _errs19 = errors;
+if(!(validate118(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate118.errors : vErrors.concat(validate118.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.tenants !== undefined){
+let data9 = data.tenants;
+const _errs20 = errors;
+if(errors === _errs20){
+if(Array.isArray(data9)){
+var valid6 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern72.test(data10)){
+validate109.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
+return false;
+}
+}
+else {
+validate109.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid6 = _errs22 === errors;
+if(!valid6){
+break;
+}
+}
+}
+else {
+validate109.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/properties/tenants/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate109.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate109.errors = vErrors;
+return errors === 0;
+}
+
 
 function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RoomsFile" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+for(const key0 in data){
+const _errs2 = errors;
+if(!(validate109(data[key0], {instancePath:instancePath+"/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate109.errors : vErrors.concat(validate109.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs2 === errors;
+if(!valid0){
+break;
+}
+}
+}
+else {
+validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate108.errors = vErrors;
+return errors === 0;
+}
+
+export const ToAgentHost = validate123;
+const schema187 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"}],"$id":"spec://export/ToAgentHost"};
+const schema209 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema188 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+
+function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.runtime === undefined) && (missing0 = "runtime")){
-validate108.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate125.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8236,7 +9075,7 @@ if(data.runtime !== undefined){
 let data0 = data.runtime;
 const _errs2 = errors;
 if(!((((data0 === "demo") || (data0 === "acp")) || (data0 === "ensemble")) || (data0 === "podium"))){
-validate108.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/enum",keyword:"enum",params:{allowedValues: schema56.properties.runtime.enum},message:"must be equal to one of the allowed values"}];
+validate125.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/enum",keyword:"enum",params:{allowedValues: schema56.properties.runtime.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -8272,35 +9111,35 @@ errors = vErrors.length;
 }
 }
 else {
-validate108.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "runtime", tagValue: tag0},message:"value of tag \"runtime\" must be in oneOf"}];
+validate125.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "runtime", tagValue: tag0},message:"value of tag \"runtime\" must be in oneOf"}];
 return false;
 }
 }
 else {
-validate108.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "runtime", tagValue: tag0},message:"tag \"runtime\" must be string"}];
+validate125.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "runtime", tagValue: tag0},message:"tag \"runtime\" must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate125.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate108.errors = vErrors;
+validate125.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate107(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.entry === undefined) && (missing0 = "entry"))) || ((data.mcpServers === undefined) && (missing0 = "mcpServers"))){
-validate107.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate124.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8308,11 +9147,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate107.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("start" !== data0){
-validate107.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "start"},message:"must be equal to constant"}];
+validate124.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "start"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8329,12 +9168,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate107.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate124.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8347,8 +9186,8 @@ var valid0 = true;
 if(valid0){
 if(data.entry !== undefined){
 const _errs6 = errors;
-if(!(validate108(data.entry, {instancePath:instancePath+"/entry",parentData:data,parentDataProperty:"entry",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+if(!(validate125(data.entry, {instancePath:instancePath+"/entry",parentData:data,parentDataProperty:"entry",rootData}))){
+vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -8371,7 +9210,7 @@ if(errors === _errs9){
 if(data4 && typeof data4 == "object" && !Array.isArray(data4)){
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/mcpServers/" + i0,schemaPath:"#/properties/mcpServers/items/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate124.errors = [{instancePath:instancePath+"/mcpServers/" + i0,schemaPath:"#/properties/mcpServers/items/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8382,7 +9221,7 @@ break;
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate124.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8397,24 +9236,24 @@ var valid0 = true;
 }
 }
 else {
-validate107.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate124.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate107.errors = vErrors;
+validate124.errors = vErrors;
 return errors === 0;
 }
 
-const schema169 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema191 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
-function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.name === undefined) && (missing0 = "name"))) || ((data.args === undefined) && (missing0 = "args"))){
-validate114.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate131.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8422,11 +9261,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate114.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate131.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("command" !== data0){
-validate114.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "command"},message:"must be equal to constant"}];
+validate131.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "command"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8443,12 +9282,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate114.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate131.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate114.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate131.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8462,7 +9301,7 @@ if(valid0){
 if(data.name !== undefined){
 const _errs6 = errors;
 if(typeof data.name !== "string"){
-validate114.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate131.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -8475,7 +9314,7 @@ if(data.args !== undefined){
 const _errs8 = errors;
 if(errors === _errs8){
 if(!(Array.isArray(data.args))){
-validate114.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate131.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8490,23 +9329,23 @@ var valid0 = true;
 }
 }
 else {
-validate114.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate131.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate114.errors = vErrors;
+validate131.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate115(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate132(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.method === undefined) && (missing0 = "method"))) || ((data.args === undefined) && (missing0 = "args"))){
-validate115.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate132.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8514,11 +9353,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate115.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("call" !== data0){
-validate115.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "call"},message:"must be equal to constant"}];
+validate132.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "call"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8535,12 +9374,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate115.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate132.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8555,7 +9394,7 @@ if(data.id !== undefined){
 let data2 = data.id;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate115.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate132.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -8567,7 +9406,7 @@ if(valid0){
 if(data.method !== undefined){
 const _errs8 = errors;
 if(typeof data.method !== "string"){
-validate115.errors = [{instancePath:instancePath+"/method",schemaPath:"#/properties/method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/method",schemaPath:"#/properties/method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -8580,7 +9419,7 @@ if(data.args !== undefined){
 const _errs10 = errors;
 if(errors === _errs10){
 if(!(Array.isArray(data.args))){
-validate115.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate132.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8596,23 +9435,23 @@ var valid0 = true;
 }
 }
 else {
-validate115.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate132.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate115.errors = vErrors;
+validate132.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.outcome === undefined) && (missing0 = "outcome"))){
-validate116.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate133.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8620,11 +9459,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate116.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate133.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("result" !== data0){
-validate116.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "result"},message:"must be equal to constant"}];
+validate133.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "result"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8641,12 +9480,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate116.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate133.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate116.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate133.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8661,7 +9500,7 @@ if(data.id !== undefined){
 let data2 = data.id;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate116.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate133.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -8687,24 +9526,24 @@ var valid0 = true;
 }
 }
 else {
-validate116.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate133.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate116.errors = vErrors;
+validate133.errors = vErrors;
 return errors === 0;
 }
 
-const schema175 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
+const schema197 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
-function validate118(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate135(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.first === undefined) && (missing0 = "first"))) || ((data.n === undefined) && (missing0 = "n"))) || ((data.seq === undefined) && (missing0 = "seq"))){
-validate118.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate135.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8712,11 +9551,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate118.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("taken" !== data0){
-validate118.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "taken"},message:"must be equal to constant"}];
+validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "taken"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8733,12 +9572,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate118.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate135.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate118.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate135.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8753,7 +9592,7 @@ if(data.first !== undefined){
 let data2 = data.first;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate118.errors = [{instancePath:instancePath+"/first",schemaPath:"#/properties/first/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate135.errors = [{instancePath:instancePath+"/first",schemaPath:"#/properties/first/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -8766,7 +9605,7 @@ if(data.n !== undefined){
 let data3 = data.n;
 const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate118.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate135.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -8779,7 +9618,7 @@ if(data.seq !== undefined){
 let data4 = data.seq;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate118.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate135.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -8794,24 +9633,24 @@ var valid0 = true;
 }
 }
 else {
-validate118.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate135.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate118.errors = vErrors;
+validate135.errors = vErrors;
 return errors === 0;
 }
 
-const schema177 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+const schema199 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
-function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate136(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.n === undefined) && (missing0 = "n"))){
-validate119.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate136.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8819,11 +9658,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate119.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("committed" !== data0){
-validate119.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "committed"},message:"must be equal to constant"}];
+validate136.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "committed"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8840,12 +9679,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate119.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate136.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8860,7 +9699,7 @@ if(data.n !== undefined){
 let data2 = data.n;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate119.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate136.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -8873,25 +9712,25 @@ var valid0 = true;
 }
 }
 else {
-validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate136.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate119.errors = vErrors;
+validate136.errors = vErrors;
 return errors === 0;
 }
 
-const schema179 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema182 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema201 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema204 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
 
-function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate137(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))) || ((data.client === undefined) && (missing0 = "client"))){
-validate120.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate137.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8899,11 +9738,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate120.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate137.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("client" !== data0){
-validate120.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "client"},message:"must be equal to constant"}];
+validate137.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "client"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8920,12 +9759,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate120.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate137.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate137.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8944,12 +9783,12 @@ if(errors === _errs7){
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
-validate120.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate137.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate137.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9075,7 +9914,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate120.errors = vErrors;
+validate137.errors = vErrors;
 return false;
 }
 else {
@@ -9100,24 +9939,24 @@ var valid0 = true;
 }
 }
 else {
-validate120.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate137.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate120.errors = vErrors;
+validate137.errors = vErrors;
 return errors === 0;
 }
 
-const schema183 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema205 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
-function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate138(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.seq === undefined) && (missing0 = "seq"))){
-validate121.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate138.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9125,11 +9964,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate121.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("resume" !== data0){
-validate121.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "resume"},message:"must be equal to constant"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "resume"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9146,12 +9985,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate121.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate138.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate121.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate138.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9166,7 +10005,7 @@ if(data.seq !== undefined){
 let data2 = data.seq;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate121.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate138.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -9179,24 +10018,24 @@ var valid0 = true;
 }
 }
 else {
-validate121.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate138.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate121.errors = vErrors;
+validate138.errors = vErrors;
 return errors === 0;
 }
 
-const schema185 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema207 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
-function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate139(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
-validate122.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate139.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9204,11 +10043,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate122.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("discard" !== data0){
-validate122.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "discard"},message:"must be equal to constant"}];
+validate139.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "discard"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9225,12 +10064,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate122.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate139.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate122.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9244,16 +10083,16 @@ var valid0 = true;
 }
 }
 else {
-validate122.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate139.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate122.errors = vErrors;
+validate139.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate106(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate123(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ToAgentHost" */;
 let vErrors = null;
 let errors = 0;
@@ -9261,7 +10100,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.type === undefined) && (missing0 = "type")){
-validate106.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate123.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9269,7 +10108,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end"))){
-validate106.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema165.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate123.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema187.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -9281,56 +10120,56 @@ if(valid0){
 const tag0 = data.type;
 if(typeof tag0 == "string"){
 if(tag0 === "start"){
-if(!(validate107(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate107.errors : vErrors.concat(validate107.errors);
+if(!(validate124(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate124.errors : vErrors.concat(validate124.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "command"){
-if(!(validate114(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate114.errors : vErrors.concat(validate114.errors);
+if(!(validate131(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate131.errors : vErrors.concat(validate131.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "call"){
-if(!(validate115(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate115.errors : vErrors.concat(validate115.errors);
+if(!(validate132(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate132.errors : vErrors.concat(validate132.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "result"){
-if(!(validate116(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
+if(!(validate133(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "taken"){
-if(!(validate118(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate118.errors : vErrors.concat(validate118.errors);
+if(!(validate135(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate135.errors : vErrors.concat(validate135.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "committed"){
-if(!(validate119(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
+if(!(validate136(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate136.errors : vErrors.concat(validate136.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "client"){
-if(!(validate120(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate120.errors : vErrors.concat(validate120.errors);
+if(!(validate137(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate137.errors : vErrors.concat(validate137.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "resume"){
-if(!(validate121(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate121.errors : vErrors.concat(validate121.errors);
+if(!(validate138(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate138.errors : vErrors.concat(validate138.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "discard"){
-if(!(validate122(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
+if(!(validate139(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate139.errors : vErrors.concat(validate139.errors);
 errors = vErrors.length;
 }
 }
@@ -9340,54 +10179,54 @@ if(errors === _errs13){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing1;
 if((data.type === undefined) && (missing1 = "type")){
-validate106.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate123.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
 if(data.type !== undefined){
 let data1 = data.type;
 if(typeof data1 !== "string"){
-validate106.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate123.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("end" !== data1){
-validate106.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/const",keyword:"const",params:{allowedValue: "end"},message:"must be equal to constant"}];
+validate123.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/const",keyword:"const",params:{allowedValue: "end"},message:"must be equal to constant"}];
 return false;
 }
 }
 }
 }
 else {
-validate106.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate123.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
 }
 else {
-validate106.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
+validate123.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
 return false;
 }
 }
 else {
-validate106.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
+validate123.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate106.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate123.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate106.errors = vErrors;
+validate123.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhookNotification = validate132;
-const schema188 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+export const WebhookNotification = validate149;
+const schema210 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
-function validate132(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate149(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;
 let vErrors = null;
 let errors = 0;
@@ -9395,7 +10234,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((((data.text === undefined) && (missing0 = "text")) || ((data.itemId === undefined) && (missing0 = "itemId"))) || ((data.kind === undefined) && (missing0 = "kind"))) || ((data.title === undefined) && (missing0 = "title"))) || ((data.message === undefined) && (missing0 = "message"))) || ((data.subject === undefined) && (missing0 = "subject"))) || ((data.createdAt === undefined) && (missing0 = "createdAt"))){
-validate132.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate149.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9405,12 +10244,12 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 20000 && func2(data0) > 20000){
-validate132.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
+validate149.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9428,12 +10267,12 @@ if(errors === _errs4){
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate132.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate149.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9450,12 +10289,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 64 && func2(data2) > 64){
-validate132.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate149.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9471,12 +10310,12 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 200 && func2(data3) > 200){
-validate132.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate149.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9492,12 +10331,12 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 10000 && func2(data4) > 10000){
-validate132.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate149.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9513,12 +10352,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(data5.length > 512 && func2(data5) > 512){
-validate132.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate149.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9536,12 +10375,12 @@ if(errors === _errs15){
 if(errors === _errs15){
 if(typeof data6 === "string"){
 if(!pattern61.test(data6)){
-validate132.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
+validate149.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9558,12 +10397,12 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
 if(data7.length > 4096 && func2(data7) > 4096){
-validate132.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate149.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate149.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9582,10 +10421,10 @@ var valid0 = true;
 }
 }
 else {
-validate132.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate149.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate132.errors = vErrors;
+validate149.errors = vErrors;
 return errors === 0;
 }

@@ -64,6 +64,8 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "webhook.disabled",
   "webhook.tested",
   "webhook.deleted",
+  "room.changed",
+  "room.deleted",
   "automation.created",
   "automation.changed",
   "automation.paused",

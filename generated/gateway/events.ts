@@ -32,7 +32,9 @@ import type {
   History,
   InboxChanged,
   InboxItem,
+  JoinRoom,
   JoinSession,
+  LeaveRoom,
   LeaveSession,
   ListFiles,
   ListSessions,
@@ -50,6 +52,11 @@ import type {
   RenameSession,
   RestoreFile,
   RewindSession,
+  RoomDeleted,
+  RoomEvent,
+  RoomJoined,
+  RoomPresence,
+  RoomSynced,
   RunTurn,
   SandboxInit,
   SandboxProvisioning,
@@ -72,6 +79,7 @@ import type {
   Steer,
   Steered,
   StopTurn,
+  SubscribeRoom,
   TerminalComplete,
   TerminalStream,
   TextDelta,
@@ -84,6 +92,8 @@ import type {
   ToolCallUpdate,
   ToolError,
   ToolResult,
+  TriggerEvent,
+  Triggered,
   TurnComplete,
   TurnError,
   TurnQueued,
@@ -127,7 +137,11 @@ export type AnyClientMessage =
   | ChangeQueuedTurn
   | WithdrawTurn
   | SetMode
-  | SetOption;
+  | SetOption
+  | JoinRoom
+  | LeaveRoom
+  | SubscribeRoom
+  | TriggerEvent;
 
 /** Any event sent by the gateway. */
 export type AnyServerEvent =
@@ -195,7 +209,13 @@ export type AnyServerEvent =
   | MemberUpdated
   | AutomationRun
   | InboxItem
-  | InboxChanged;
+  | InboxChanged
+  | RoomJoined
+  | Triggered
+  | RoomEvent
+  | RoomSynced
+  | RoomPresence
+  | RoomDeleted;
 
 /** The `type` of an event. */
 export type EventType = AnyServerEvent["type"];

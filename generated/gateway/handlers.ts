@@ -20,7 +20,9 @@ import type {
   GetFileHistory,
   GetHistory,
   History,
+  JoinRoom,
   JoinSession,
+  LeaveRoom,
   LeaveSession,
   ListFiles,
   ListSessions,
@@ -32,6 +34,7 @@ import type {
   RenameSession,
   RestoreFile,
   RewindSession,
+  RoomJoined,
   RunTurn,
   SessionArchived,
   SessionCreated,
@@ -44,6 +47,9 @@ import type {
   StateSnapshot,
   Steer,
   StopTurn,
+  SubscribeRoom,
+  TriggerEvent,
+  Triggered,
   UnarchiveSession,
   UnwatchSessions,
   WatchSessions,
@@ -136,6 +142,18 @@ export type SetModeReceived = SetMode;
 
 /** `set_option` after validation, with defaults filled in. */
 export type SetOptionReceived = SetOption;
+
+/** `join_room` after validation, with defaults filled in. */
+export type JoinRoomReceived = JoinRoom;
+
+/** `leave_room` after validation, with defaults filled in. */
+export type LeaveRoomReceived = LeaveRoom;
+
+/** `subscribe_room` after validation, with defaults filled in. */
+export type SubscribeRoomReceived = SubscribeRoom;
+
+/** `trigger` after validation, with defaults filled in. */
+export type TriggerEventReceived = TriggerEvent;
 
 export interface ConnectionHandlers<Call> {
   /**
@@ -311,6 +329,31 @@ export interface SettingsHandlers<Call> {
   readonly setOption: (message: SetOptionReceived, call: Call) => Promise<ReplyBody<Ack>>;
 }
 
+export interface RoomsHandlers<Call> {
+  /**
+   * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
+   * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+   *
+   * Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
+   * `JOIN_DENIED` for the inbox of another member.
+   */
+  readonly joinRoom: (message: JoinRoomReceived, call: Call) => Promise<ReplyBody<RoomJoined>>;
+
+  /** Leaves a room. Has no effect if the connection has not joined it. */
+  readonly leaveRoom: (message: LeaveRoomReceived, call: Call) => Promise<ReplyBody<Ack>>;
+
+  /** Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room. */
+  readonly subscribeRoom: (message: SubscribeRoomReceived, call: Call) => Promise<ReplyBody<Ack>>;
+
+  /**
+   * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
+   * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
+   *
+   * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+   */
+  readonly trigger: (message: TriggerEventReceived, call: Call) => Promise<ReplyBody<Triggered>>;
+}
+
 /** Handlers for all messages, implemented by the gateway. `Call` is the context of a request. */
 export interface Handlers<Call> {
   readonly connection: ConnectionHandlers<Call>;
@@ -322,4 +365,5 @@ export interface Handlers<Call> {
   readonly members: MembersHandlers<Call>;
   readonly activity: ActivityHandlers<Call>;
   readonly settings: SettingsHandlers<Call>;
+  readonly rooms: RoomsHandlers<Call>;
 }

@@ -140,6 +140,20 @@ export const LIMITS = {
   apiKeys: 100,
   /** Maximum number of automations of a tenant. In automations. */
   automations: 1000,
+  /** Maximum number of rooms of a tenant, without predefined ones and inboxes. In rooms. */
+  rooms: 10000,
+  /** Maximum number of rooms that a user can create within an hour. In rooms. */
+  roomsPerHour: 100,
+  /** Maximum number of rooms that a connection can join at the same time. In rooms. */
+  joinedRooms: 1000,
+  /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
+  triggersPerWindow: 600,
+  /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms. */
+  roomRetention: 120000,
+  /** Time for which people stay in a room after their last connection was lost. In ms. */
+  roomAbsence: 10000,
+  /** Maximum number of people in a room whose IDs are sent to its clients. In people. */
+  roomNamedPeople: 200,
   /** Maximum number of roles of a tenant's own. In roles. */
   ownRoles: 100,
   /** Maximum number of members with spending limits of their own. In members. */

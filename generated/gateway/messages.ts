@@ -13,6 +13,7 @@ import {
   serializeHistory,
   serializeMemberList,
   serializePong,
+  serializeRoomJoined,
   serializeSessionArchived,
   serializeSessionCreated,
   serializeSessionDeleted,
@@ -20,6 +21,7 @@ import {
   serializeSessionUnarchived,
   serializeSessionUpdated,
   serializeStateSnapshot,
+  serializeTriggered,
 } from "./serializers.ts";
 import type { Permission } from "./types.ts";
 import * as validators from "./validators.js";
@@ -54,7 +56,11 @@ export type MessageType =
   | "change_queued_turn"
   | "withdraw_turn"
   | "set_mode"
-  | "set_option";
+  | "set_option"
+  | "join_room"
+  | "leave_room"
+  | "subscribe_room"
+  | "trigger";
 
 /** Description of a message for the request pipeline. */
 export interface MessageRow {
@@ -393,5 +399,49 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     reply: "ack",
     serializeReply: serializeAck,
     handle: (handlers, message, call) => handlers.settings.setOption(message as handler.SetOptionReceived, call),
+  },
+  join_room: {
+    type: "join_room",
+    validate: validators.JoinRoom,
+    permission: "room:read",
+    permissionWhen: null,
+    sessionScoped: false,
+    beforeAuthentication: false,
+    reply: "room_joined",
+    serializeReply: serializeRoomJoined,
+    handle: (handlers, message, call) => handlers.rooms.joinRoom(message as handler.JoinRoomReceived, call),
+  },
+  leave_room: {
+    type: "leave_room",
+    validate: validators.LeaveRoom,
+    permission: "room:read",
+    permissionWhen: null,
+    sessionScoped: false,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.rooms.leaveRoom(message as handler.LeaveRoomReceived, call),
+  },
+  subscribe_room: {
+    type: "subscribe_room",
+    validate: validators.SubscribeRoom,
+    permission: "room:read",
+    permissionWhen: null,
+    sessionScoped: false,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.rooms.subscribeRoom(message as handler.SubscribeRoomReceived, call),
+  },
+  trigger: {
+    type: "trigger",
+    validate: validators.TriggerEvent,
+    permission: "room:write",
+    permissionWhen: null,
+    sessionScoped: false,
+    beforeAuthentication: false,
+    reply: "triggered",
+    serializeReply: serializeTriggered,
+    handle: (handlers, message, call) => handlers.rooms.trigger(message as handler.TriggerEventReceived, call),
   },
 };

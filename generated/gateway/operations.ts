@@ -101,6 +101,8 @@ import type {
   NewKeyRotation,
   NewProject,
   NewRole,
+  NewRoom,
+  NewRoomEvent,
   NewSession,
   NewSessionPullRequest,
   NewSignInProvider,
@@ -130,6 +132,15 @@ import type {
   RoleDefinition,
   RoleDefinitionPage,
   RoleName,
+  Room,
+  RoomAddress,
+  RoomEventFilter,
+  RoomEventPage,
+  RoomId,
+  RoomPage,
+  RoomParticipantPage,
+  RoomPatch,
+  SentRoomEvent,
   Session,
   SessionId,
   SessionPage,
@@ -898,6 +909,111 @@ export interface ProjectsDeleteInput {
 }
 
 export type ProjectsDeleteResult = { status: 204 };
+
+export interface RoomsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type RoomsListResult = { status: 200; body: RoomPage };
+
+export interface RoomsCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewRoom;
+}
+
+export type RoomsCreateResult = { status: 201; body: Room; headers: { location: string; etag: string } };
+
+export interface RoomsReadInput {
+  roomId: RoomId;
+}
+
+export type RoomsReadResult = { status: 200; body: Room; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface RoomsUpdateInput {
+  roomId: RoomId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: RoomPatch;
+}
+
+export type RoomsUpdateResult = { status: 200; body: Room; headers: { etag: string } };
+
+export interface RoomsDeleteInput {
+  roomId: RoomId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+}
+
+export type RoomsDeleteResult = { status: 204 };
+
+export interface RoomsInviteInput {
+  roomId: RoomId;
+  userId: UserId;
+}
+
+export type RoomsInviteResult = { status: 200; body: Room; headers: { etag: string } };
+
+export interface RoomsUninviteInput {
+  roomId: RoomId;
+  userId: UserId;
+}
+
+export type RoomsUninviteResult = { status: 204 };
+
+export interface RoomsParticipantsInput {
+  roomId: RoomId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type RoomsParticipantsResult = { status: 200; body: RoomParticipantPage };
+
+export interface RoomsEventsInput {
+  roomId: RoomAddress;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`. */
+  event?: RoomEventFilter[];
+  /** Order of the events in pages. */
+  order: "oldest" | "newest";
+  /** Return only events after this sequence number. Ignored if `Last-Event-ID` is given. */
+  afterSeq?: Count;
+  /** Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned. */
+  epoch?: Epoch;
+  /** Sequence number of the last event that the client has received. An empty value is ignored. */
+  lastEventId?: Count;
+}
+
+export type RoomsEventsResult = { status: 200; body: RoomEventPage } | { status: 200; contentType: "text/event-stream"; body: ByteStream };
+
+export interface RoomsTriggerInput {
+  roomId: RoomAddress;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewRoomEvent;
+}
+
+export type RoomsTriggerResult = { status: 200; body: SentRoomEvent };
 
 export interface ApiKeysListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -2086,6 +2202,61 @@ export interface ProjectsOperations<Call> {
   readonly delete: (input: ProjectsDeleteInput, call: Call) => Promise<ProjectsDeleteResult>;
 }
 
+export interface RoomsOperations<Call> {
+  /** Lists the rooms that the caller may see, sorted by ID. */
+  readonly list: (input: RoomsListInput, call: Call) => Promise<RoomsListResult>;
+
+  /**
+   * Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
+   * `roomsPerHour` rooms in the last hour.
+   */
+  readonly create: (input: RoomsCreateInput, call: Call) => Promise<RoomsCreateResult>;
+
+  /** Returns the definition of a room. */
+  readonly read: (input: RoomsReadInput, call: Call) => Promise<RoomsReadResult>;
+
+  /** Updates a room. Omitted fields stay unchanged. Requires `room:manage` for a room of another user; fails with `FORBIDDEN` for a predefined one. */
+  readonly update: (input: RoomsUpdateInput, call: Call) => Promise<RoomsUpdateResult>;
+
+  /**
+   * Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
+   * `FORBIDDEN` for a predefined one.
+   */
+  readonly delete: (input: RoomsDeleteInput, call: Call) => Promise<RoomsDeleteResult>;
+
+  /**
+   * Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
+   * inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
+   * is full.
+   */
+  readonly invite: (input: RoomsInviteInput, call: Call) => Promise<RoomsInviteResult>;
+
+  /**
+   * Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
+   * invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
+   */
+  readonly uninvite: (input: RoomsUninviteInput, call: Call) => Promise<RoomsUninviteResult>;
+
+  /** Lists the people who are in a room, sorted by ID. */
+  readonly participants: (input: RoomsParticipantsInput, call: Call) => Promise<RoomsParticipantsResult>;
+
+  /**
+   * Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
+   * `roomRetention`.
+   *
+   * With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
+   *
+   * - first `room_joined`,
+   * - then the events after `Last-Event-ID` or `afterSeq`, each as `room_event` with its `seq` as `id`; without either, this part is empty,
+   * - then `room_synced`, followed by live events and `room_presence`,
+   * - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
+   */
+  readonly events: (input: RoomsEventsInput, call: Call) => Promise<RoomsEventsResult>;
+
+  /** Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed. */
+  readonly trigger: (input: RoomsTriggerInput, call: Call) => Promise<RoomsTriggerResult>;
+}
+
 export interface ApiKeysOperations<Call> {
   /** Lists the caller's API keys, newest first. With `member:write`, lists those of all members. */
   readonly list: (input: ApiKeysListInput, call: Call) => Promise<ApiKeysListResult>;
@@ -2476,6 +2647,7 @@ export interface Operations<Call> {
   readonly inbox: InboxOperations<Call>;
   readonly tenantSettings: TenantSettingsOperations<Call>;
   readonly projects: ProjectsOperations<Call>;
+  readonly rooms: RoomsOperations<Call>;
   readonly apiKeys: ApiKeysOperations<Call>;
   readonly roles: RolesOperations<Call>;
   readonly jobs: JobsOperations<Call>;

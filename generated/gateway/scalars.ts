@@ -18,6 +18,8 @@ export const SCALARS = {
   AutomationRunId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes. */
   Base64: { pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$" },
+  /** Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value. */
+  ClientEventId: { pattern: "^[ -~]*$", minLength: 1, maxLength: 64 },
   /** ID by which an application is registered at an issuer. */
   ClientId: { minLength: 1, maxLength: 500 },
   /** Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value. */
@@ -120,6 +122,21 @@ export const SCALARS = {
   RequestId: { minLength: 1, maxLength: 128 },
   /** Name of a role: a predefined one, such as `member`, or one of the tenant's own. */
   RoleName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
+  /**
+   * ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
+   * members send events of any name to it without joining. It stores the last 100.
+   */
+  RoomAddress: { pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$", minLength: 1, maxLength: 261 },
+  /** Text that tells people what a room or an event is for. */
+  RoomDescription: { maxLength: 2000 },
+  /** Name of an event in a room, or `*` for any. */
+  RoomEventFilter: { pattern: "^(\\*|[A-Za-z0-9._:/-]*)$", minLength: 1, maxLength: 64 },
+  /** Name of an event in a room. */
+  RoomEventName: { pattern: "^[A-Za-z0-9._:/-]*$", minLength: 1, maxLength: 64 },
+  /** ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed. */
+  RoomId: { pattern: "^[a-z0-9._-]*$", minLength: 1, maxLength: 64 },
+  /** Display name of a room. */
+  RoomName: { minLength: 1, maxLength: 200 },
   /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
   SessionId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Display name of a session. */

@@ -150,12 +150,27 @@ import type {
   RetriedJobs,
   RoleDefinition,
   RoleDefinitionPage,
+  Room,
+  RoomAgent,
+  RoomDeleted,
+  RoomEvent,
+  RoomEventDefinition,
+  RoomEventPage,
+  RoomHistory,
+  RoomJoined,
+  RoomPage,
+  RoomParticipant,
+  RoomParticipantPage,
+  RoomPresence,
+  RoomSummary,
+  RoomSynced,
   RunError,
   RunningTurn,
   SandboxInit,
   SandboxProvisioning,
   SandboxRemoved,
   ScheduleTrigger,
+  SentRoomEvent,
   ServerInfo,
   ServerShutdown,
   Session,
@@ -205,6 +220,7 @@ import type {
   ToolError,
   ToolLocation,
   ToolResult,
+  Triggered,
   TurnComplete,
   TurnError,
   TurnQueue,
@@ -273,6 +289,7 @@ export function serializeError(value: Untyped<Error>): string {
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
   if (value.messageType !== undefined) json += ",\"messageType\":" + JSON.stringify(value.messageType);
   if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
+  if (value.roomId !== undefined) json += ",\"roomId\":" + JSON.stringify(value.roomId);
   if (value.retryAfterMs !== undefined) json += ",\"retryAfterMs\":" + jsonNumber(value.retryAfterMs);
   if (value.details !== undefined) json += ",\"details\":" + `[${value.details.map(serializeErrorDetail).join(",")}]`;
   return json + "}";
@@ -405,6 +422,41 @@ export function serializeInboxItem(value: Untyped<InboxItem>): string {
 
 export function serializeInboxChanged(value: Untyped<InboxChanged>): string {
   return "{\"type\":\"inbox_changed\",\"unread\":" + jsonNumber(value.unread) + "}";
+}
+
+export function serializeRoomJoined(value: Untyped<RoomJoined>): string {
+  let json = "{\"type\":\"room_joined\",\"roomId\":" + JSON.stringify(value.roomId) + ",\"room\":" + serializeRoomSummary(value.room) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"resume\":\"" + value.resume + "\",\"events\":" + (JSON.stringify(value.events) ?? "null") + ",\"participants\":" + `[${value.participants.map(serializeRoomParticipant).join(",")}]`;
+  if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  if (value.history !== undefined) json += ",\"history\":" + `[${value.history.map(serializeRoomEvent).join(",")}]`;
+  return json + "}";
+}
+
+export function serializeTriggered(value: Untyped<Triggered>): string {
+  let json = "{\"type\":\"triggered\",\"roomId\":" + JSON.stringify(value.roomId) + ",\"seq\":" + jsonNumber(value.seq) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"ts\":" + jsonNumber(value.ts) + ",\"duplicate\":" + value.duplicate;
+  if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  return json + "}";
+}
+
+export function serializeRoomEvent(value: Untyped<RoomEvent>): string {
+  let json = "{\"type\":\"room_event\",\"roomId\":" + JSON.stringify(value.roomId) + ",\"seq\":" + jsonNumber(value.seq) + ",\"ts\":" + jsonNumber(value.ts) + ",\"event\":" + JSON.stringify(value.event) + ",\"from\":" + JSON.stringify(value.from) + ",\"data\":" + (JSON.stringify(value.data) ?? "null");
+  if (value.meta !== undefined) json += ",\"meta\":" + (JSON.stringify(value.meta) ?? "null");
+  if (value.clientEventId !== undefined) json += ",\"clientEventId\":" + JSON.stringify(value.clientEventId);
+  return json + "}";
+}
+
+export function serializeRoomSynced(value: Untyped<RoomSynced>): string {
+  return "{\"type\":\"room_synced\",\"roomId\":" + JSON.stringify(value.roomId) + ",\"seq\":" + jsonNumber(value.seq) + "}";
+}
+
+export function serializeRoomPresence(value: Untyped<RoomPresence>): string {
+  let json = "{\"type\":\"room_presence\",\"roomId\":" + JSON.stringify(value.roomId) + ",\"size\":" + jsonNumber(value.size);
+  if (value.joined !== undefined) json += ",\"joined\":" + `[${value.joined.map(serializeRoomParticipant).join(",")}]`;
+  if (value.left !== undefined) json += ",\"left\":" + `[${value.left.map(serializeRoomParticipant).join(",")}]`;
+  return json + "}";
+}
+
+export function serializeRoomDeleted(value: Untyped<RoomDeleted>): string {
+  return "{\"type\":\"room_deleted\",\"roomId\":" + JSON.stringify(value.roomId) + "}";
 }
 
 export function serializeProblemDetails(value: ProblemDetails): string {
@@ -602,6 +654,33 @@ export function serializeProject(value: Project): string {
   if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
   if (value.repository !== undefined) json += ",\"repository\":" + serializeRepositoryReference(value.repository);
   return json + "}";
+}
+
+export function serializeRoomPage(value: RoomPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeRoomSummary).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeRoom(value: Room): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"visibility\":\"" + value.visibility + "\",\"members\":" + (JSON.stringify(value.members) ?? "null") + ",\"defaultSubscriptions\":" + (JSON.stringify(value.defaultSubscriptions) ?? "null") + ",\"syncHistoryOnJoin\":" + jsonNumber(value.syncHistoryOnJoin) + ",\"events\":" + `[${value.events.map(serializeRoomEventDefinition).join(",")}]` + ",\"agents\":" + `[${value.agents.map(serializeRoomAgent).join(",")}]` + ",\"predefined\":" + value.predefined;
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.maxSize !== undefined) json += ",\"maxSize\":" + jsonNumber(value.maxSize);
+  if (value.agentsSetBy !== undefined) json += ",\"agentsSetBy\":" + JSON.stringify(value.agentsSetBy);
+  if (value.createdBy !== undefined) json += ",\"createdBy\":" + JSON.stringify(value.createdBy);
+  if (value.createdAt !== undefined) json += ",\"createdAt\":\"" + value.createdAt + "\"";
+  if (value.updatedAt !== undefined) json += ",\"updatedAt\":\"" + value.updatedAt + "\"";
+  return json + "}";
+}
+
+export function serializeRoomParticipantPage(value: RoomParticipantPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeRoomParticipant).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"size\":" + jsonNumber(value.size) + "}";
+}
+
+export function serializeRoomEventPage(value: RoomEventPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeRoomEvent).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"epoch\":" + JSON.stringify(value.epoch) + "}";
+}
+
+export function serializeSentRoomEvent(value: SentRoomEvent): string {
+  return "{\"seq\":" + jsonNumber(value.seq) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"ts\":" + jsonNumber(value.ts) + ",\"duplicate\":" + value.duplicate + "}";
 }
 
 export function serializeApiKeyPage(value: ApiKeyPage): string {
@@ -1055,6 +1134,18 @@ export function serializeMember(value: Member): string {
   return json + "}";
 }
 
+export function serializeRoomSummary(value: RoomSummary): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"size\":" + jsonNumber(value.size) + ",\"visibility\":\"" + value.visibility + "\",\"eventNames\":" + (JSON.stringify(value.eventNames) ?? "null") + ",\"predefined\":" + value.predefined;
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.maxSize !== undefined) json += ",\"maxSize\":" + jsonNumber(value.maxSize);
+  if (value.createdBy !== undefined) json += ",\"createdBy\":" + JSON.stringify(value.createdBy);
+  return json + "}";
+}
+
+export function serializeRoomParticipant(value: RoomParticipant): string {
+  return "{\"userId\":" + JSON.stringify(value.userId) + "}";
+}
+
 export function serializeAuditEntry(value: AuditEntry): string {
   let json = "{\"specversion\":\"1.0\",\"id\":\"" + value.id + "\",\"source\":" + JSON.stringify(value.source) + ",\"type\":" + JSON.stringify(value.type) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"time\":\"" + value.time + "\",\"data\":" + (JSON.stringify(value.data) ?? "null") + ",\"sequence\":" + jsonNumber(value.sequence) + ",\"actor\":" + JSON.stringify(value.actor) + ",\"before\":" + (JSON.stringify(value.before) ?? "null") + ",\"after\":" + (JSON.stringify(value.after) ?? "null");
   if (value.correlationid !== undefined) json += ",\"correlationid\":" + JSON.stringify(value.correlationid);
@@ -1113,6 +1204,20 @@ export function serializeQuietHours(value: QuietHours): string {
 export function serializeRepositoryReference(value: RepositoryReference): string {
   let json = "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name);
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  return json + "}";
+}
+
+export function serializeRoomEventDefinition(value: RoomEventDefinition): string {
+  let json = "{\"name\":" + JSON.stringify(value.name);
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.schema !== undefined) json += ",\"schema\":" + (JSON.stringify(value.schema) ?? "null");
+  if (value.history !== undefined) json += ",\"history\":" + serializeRoomHistory(value.history);
+  return json + "}";
+}
+
+export function serializeRoomAgent(value: RoomAgent): string {
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"events\":" + (JSON.stringify(value.events) ?? "null") + ",\"answerEvent\":" + JSON.stringify(value.answerEvent);
+  if (value.instructions !== undefined) json += ",\"instructions\":" + JSON.stringify(value.instructions);
   return json + "}";
 }
 
@@ -1276,6 +1381,10 @@ export function serializeAgentPricing(value: AgentPricing): string {
   if (value.cost !== undefined) json += ",\"cost\":" + (JSON.stringify(value.cost) ?? "null");
   if (value.unreported !== undefined) json += ",\"unreported\":" + JSON.stringify(value.unreported);
   return json + "}";
+}
+
+export function serializeRoomHistory(value: RoomHistory): string {
+  return "{\"enabled\":" + value.enabled + ",\"limit\":" + jsonNumber(value.limit) + "}";
 }
 
 export function serializeSpendingLimit(value: SpendingLimit): string {

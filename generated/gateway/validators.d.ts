@@ -31,3 +31,7 @@ export declare const ChangeQueuedTurn: Validator;
 export declare const WithdrawTurn: Validator;
 export declare const SetMode: Validator;
 export declare const SetOption: Validator;
+export declare const JoinRoom: Validator;
+export declare const LeaveRoom: Validator;
+export declare const SubscribeRoom: Validator;
+export declare const TriggerEvent: Validator;

@@ -37,3 +37,9 @@ test("a schema may have 16 KiB and no more", () => {
   expect(check(schema(16_384), 1)).toEqual({ value: 1 });
   expect(() => jsonSchema(schema(16_385))).toThrow("16384 bytes");
 });
+
+test("a schema that takes the name of the meta-schema does not affect later ones", () => {
+  jsonSchema({ $id: "https://json-schema.org/draft/2020-12/schema", type: "string" });
+  expect(jsonSchema({ type: "number" })["~standard"].validate(1)).toEqual({ value: 1 });
+  expect(() => jsonSchema({ type: "text" })).toThrow("is invalid");
+});

@@ -11,7 +11,9 @@ const SCHEMA_DEPTH = 32;
  * Keywords that are not supported, because schemas come from users: with them, small data can keep the process busy for minutes, or the
  * schema would depend on another document.
  */
-const UNSUPPORTED = new Set(["pattern", "patternProperties", "uniqueItems", "$ref", "$dynamicRef", "$recursiveRef"]);
+const UNSUPPORTED = new Set(["pattern", "patternProperties", "uniqueItems", "$ref", "$dynamicRef", "$recursiveRef", "$async"]);
+/** Keywords that name a schema. Nothing can refer to it, and the name could replace a schema of the validator that all rooms share. */
+const NAMES = new Set(["$id", "$anchor", "$dynamicAnchor"]);
 /** Keywords whose value is data. */
 const DATA = new Set(["const", "enum", "default", "examples", "example"]);
 /** Keywords whose value has schemas by a name that is no keyword. */
@@ -27,9 +29,9 @@ const ajv = new Ajv2020({ strict: false, validateFormats: false, addUsedSchema: 
 export function jsonSchema(schema: object): StandardSchemaV1 {
   const json = JSON.stringify(schema);
   if (Buffer.byteLength(json) > SCHEMA_BYTES) throw invalid(`exceeds the maximum size of ${SCHEMA_BYTES} bytes`);
-  checkKeywords(schema, 0);
   // A copy, because the validator remembers schemas by identity until they are removed.
   const copy = JSON.parse(json) as object;
+  checkKeywords(copy, 0);
   try {
     const check = ajv.compile(copy);
     return {
@@ -46,6 +48,7 @@ export function jsonSchema(schema: object): StandardSchemaV1 {
   }
 }
 
+/** Rejects unsupported keywords, and removes those that name a schema. */
 function checkKeywords(schema: unknown, depth: number): void {
   if (typeof schema !== "object" || schema === null) return;
   if (depth > SCHEMA_DEPTH) throw invalid(`is nested more than ${SCHEMA_DEPTH} levels deep`);
@@ -55,6 +58,7 @@ function checkKeywords(schema: unknown, depth: number): void {
   }
   for (const [keyword, value] of Object.entries(schema)) {
     if (UNSUPPORTED.has(keyword)) throw invalid(`uses '${keyword}', which is not supported`);
+    if (NAMES.has(keyword)) Reflect.deleteProperty(schema, keyword);
     if (DATA.has(keyword)) continue;
     if (BY_NAME.has(keyword) && typeof value === "object" && value !== null) {
       for (const each of Object.values(value)) checkKeywords(each, depth + 1);

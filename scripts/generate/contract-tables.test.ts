@@ -34,8 +34,15 @@ const STATUSES: Record<number, string> = {
   504: "UPSTREAM_TIMEOUT",
 };
 
+const ROOM_STATUSES: Record<number, string> = {
+  400: "EVENT_NOT_ALLOWED VALIDATION_FAILED",
+  403: "JOIN_DENIED",
+  404: "ROOM_NOT_FOUND",
+  409: "ROOM_EXISTS ROOM_FULL",
+};
+
 test("the error codes and their statuses are those of the contract", () => {
-  const statuses = Object.entries(STATUSES).flatMap(([status, codes]) =>
+  const statuses = [...Object.entries(STATUSES), ...Object.entries(ROOM_STATUSES)].flatMap(([status, codes]) =>
     codes.split(" ").map((code): [string, number] => [code, Number(status)]),
   );
   expect(new Map(Object.entries(ERROR_CODES).map(([code, { status }]) => [code, status]))).toEqual(new Map(statuses));
@@ -70,7 +77,7 @@ test("a number of JSON-RPC that one of the protocols has given a meaning is not 
     [-32700, ["INVALID_JSON"]],
     [-32600, ["INVALID_REQUEST"]],
     [-32601, ["METHOD_NOT_FOUND"]],
-    [-32602, ["INVALID_MESSAGE", "PATH_OUTSIDE_WORKSPACE"]],
+    [-32602, ["INVALID_MESSAGE", "PATH_OUTSIDE_WORKSPACE", "EVENT_NOT_ALLOWED", "VALIDATION_FAILED"]],
     [-32603, ["INTERNAL"]],
     [-32800, ["REQUEST_CANCELLED"]],
     [-32000, ["UNAUTHENTICATED", "AUTH_FAILED", "AUTH_TIMEOUT"]],
@@ -196,7 +203,7 @@ test("the further permissions follow the pattern: read = viewer, write = member,
   for (const permission of further) {
     // Credentials, integrations, settings and the audit log are the admins' alone.
     const kind = /^(credential|integration|audit):/.test(permission) ? "manage" : permission.split(":")[1];
-    const least = kind === "read" ? "viewer" : kind === "write" ? "member" : "admin";
+    const least = kind === "read" ? "viewer" : kind === "write" || kind === "create" ? "member" : "admin";
     const allowed = ROLES.filter((role) => (PERMISSIONS_OF[role] as readonly string[]).includes(permission));
     const expected = least === "admin" ? ["owner", "admin"] : ROLES.slice(0, ROLES.indexOf(least) + 1);
     expect([permission, allowed]).toEqual([permission, expected]);
@@ -297,6 +304,16 @@ const ENDPOINTS: [operation: string, method: string, path: string, permission: s
   ["Projects.read", "GET", "/api/v1/projects/{projectId}", "project:read"],
   ["Projects.update", "PATCH", "/api/v1/projects/{projectId}", "project:write"],
   ["Projects.delete", "DELETE", "/api/v1/projects/{projectId}", "project:manage"],
+  ["Rooms.list", "GET", "/api/v1/rooms", "room:read"],
+  ["Rooms.create", "POST", "/api/v1/rooms", "room:create"],
+  ["Rooms.read", "GET", "/api/v1/rooms/{roomId}", "room:read"],
+  ["Rooms.update", "PATCH", "/api/v1/rooms/{roomId}", "room:create"],
+  ["Rooms.delete", "DELETE", "/api/v1/rooms/{roomId}", "room:create"],
+  ["Rooms.invite", "PUT", "/api/v1/rooms/{roomId}/members/{userId}", "room:create"],
+  ["Rooms.uninvite", "DELETE", "/api/v1/rooms/{roomId}/members/{userId}", "room:read"],
+  ["Rooms.participants", "GET", "/api/v1/rooms/{roomId}/participants", "room:read"],
+  ["Rooms.events", "GET", "/api/v1/rooms/{roomId}/events", "room:read"],
+  ["Rooms.trigger", "POST", "/api/v1/rooms/{roomId}/events", "room:write"],
   ["ApiKeys.list", "GET", "/api/v1/api-keys", "config:read"],
   ["ApiKeys.create", "POST", "/api/v1/api-keys", "config:write"],
   ["ApiKeys.read", "GET", "/api/v1/api-keys/{apiKeyId}", "config:read"],
@@ -430,6 +447,8 @@ test("what changes a record may name the version that it is based on", () => {
     "TenantSettings.update",
     "Projects.update",
     "Projects.delete",
+    "Rooms.update",
+    "Rooms.delete",
     "ApiKeys.update",
     "ApiKeys.delete",
     "Roles.write",

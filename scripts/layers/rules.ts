@@ -38,6 +38,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
       holds: "agents that start by a clock, an event or a call",
       uses: ["configuration", "journal", "notifications", "people"],
     },
+    { name: "rooms", holds: "realtime rooms for people's own applications", uses: ["configuration", "people"] },
     { name: "webhooks", holds: "webhooks to other systems", uses: ["journal"] },
     {
       name: "notifications",

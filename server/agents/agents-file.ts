@@ -2,10 +2,8 @@ import { AgentsFile } from "../../generated/gateway/config-validators.js";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { CreateSession } from "../../generated/gateway/validators.js";
 import { explain } from "../../generated/runtime/validation.ts";
-import { TextFileError } from "../../text-files/decode-text.ts";
-import { parseJsonWithComments } from "../../text-files/json-with-comments.ts";
-import { readText } from "../../text-files/read-text.ts";
 import { ConfigError } from "../config/environment.ts";
+import { parseSettingsFile, readSettingsFile } from "../config/settings-file.ts";
 import { isRecord } from "../foundation/is-record.ts";
 
 /**
@@ -14,15 +12,7 @@ import { isRecord } from "../foundation/is-record.ts";
  * @throws ConfigError listing all problems
  */
 export async function readAgentsFile(path: string): Promise<Record<string, AgentConfig>> {
-  let text: string;
-  try {
-    text = await readText(path);
-  } catch (error) {
-    if (error instanceof TextFileError) throw new ConfigError([`AGENTS_FILE: ${error.message}`]);
-    const reason = (error as NodeJS.ErrnoException).code ?? String(error);
-    throw new ConfigError([`AGENTS_FILE: ${path} cannot be read (${reason}). Set it to an existing file, or remove the variable.`]);
-  }
-  return parseAgentsFile(text, path);
+  return parseAgentsFile(await readSettingsFile("AGENTS_FILE", path), path);
 }
 
 /**
@@ -32,12 +22,7 @@ export async function readAgentsFile(path: string): Promise<Record<string, Agent
  * @throws ConfigError listing all problems
  */
 export function parseAgentsFile(text: string, path: string): Record<string, AgentConfig> {
-  let file: unknown;
-  try {
-    file = parseJsonWithComments(text);
-  } catch (error) {
-    throw new ConfigError([`AGENTS_FILE: ${path} is not JSON: ${(error as Error).message}`]);
-  }
+  const file = parseSettingsFile("AGENTS_FILE", text, path);
   if (!isRecord(file)) {
     throw new ConfigError([`AGENTS_FILE: ${path} must contain an object of agent types, like {"my-agent": {"runtime": "acp", …}}.`]);
   }

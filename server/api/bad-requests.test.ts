@@ -29,6 +29,18 @@ const AUTOMATION = {
   report: "never",
 };
 
+const ROOM = {
+  name: "A name",
+  description: "A text",
+  maxSize: 2,
+  visibility: "private",
+  members: ["ada"],
+  defaultSubscriptions: ["message"],
+  syncHistoryOnJoin: 1,
+  events: [{ name: "message" }],
+  agents: [{ agentType: "echo", events: ["message"], answerEvent: "message" }],
+};
+
 const BODIES: Readonly<Record<string, Record<string, unknown>>> = {
   "Sessions.create": { agentType: "echo", name: "A name", projectId: randomUUID(), metadata: { a: 1 }, repository: REPOSITORY },
   "Sessions.update": { name: "A name", projectId: randomUUID(), metadata: { a: 1 } },
@@ -53,6 +65,9 @@ const BODIES: Readonly<Record<string, Record<string, unknown>>> = {
   "TenantSettings.update": { settings: { theme: "dark" } },
   "Projects.create": { name: "A name", description: "A text", metadata: { a: 1 }, agentType: "echo", repository: REPOSITORY },
   "Projects.update": { name: "A name", description: "A text", metadata: { a: 1 }, agentType: "echo", repository: REPOSITORY },
+  "Rooms.create": { id: "lobby", ...ROOM },
+  "Rooms.update": ROOM,
+  "Rooms.trigger": { event: "message", data: "a", meta: { a: 1 }, clientEventId: "mine" },
   "ApiKeys.create": { name: "A name", permissions: ["session:read"], allowedAddresses: ["::1"], expiresAt: "2099-01-01T00:00:00.000Z" },
   "ApiKeys.update": { name: "A name", permissions: ["session:read"], allowedAddresses: ["::1"], expiresAt: "2099-01-01T00:00:00.000Z" },
   "ApiKeys.rotate": { overlapMinutes: 1 },
@@ -86,6 +101,8 @@ function urlOf({ path }: OperationModel, sessionId: string, query = ""): string 
   const others = {
     apiKeyId: "k3v9x2pa",
     name: "support",
+    roomId: "lobby",
+    userId: "ada",
     invitationId: randomUUID(),
     integration: "nothing",
     fileId: randomUUID(),

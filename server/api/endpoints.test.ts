@@ -72,6 +72,8 @@ function call(
       .replace("{iteration}", "1")
       .replace("{hash}", createHash("sha256").update("one").digest("hex"))
       .replace("{deviceId}", DEVICE)
+      .replace("{roomId}", "lobby")
+      .replace("{userId}", "ada")
       .replace("{apiKeyId}", id.slice(0, 8))
       .replace("{name}", ROLE)
       .replace("{integration}", "github")
@@ -215,6 +217,9 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "Projects.read": { on: projectId },
     "Projects.update": { on: projectId, body: { name: "Renamed" } },
     "Projects.delete": { on: projectId },
+    "Rooms.create": { body: { id: "lobby", name: "Lobby" } },
+    "Rooms.update": { body: { name: "Renamed" } },
+    "Rooms.trigger": { body: { event: "message" } },
     "Sessions.list": { query: "?limit=1&includeArchived=true" },
     "Sessions.create": { body: { agentType: "echo", name: "New" } },
     "Sessions.update": { body: { name: "Renamed", projectId: null, metadata: { a: 1 } } },
@@ -243,6 +248,7 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "Skills.delete",
     "Me.deleteDevice",
     "Projects.delete",
+    "Rooms.delete",
     "ApiKeys.delete",
     "Webhooks.delete",
     "Automations.delete",
@@ -360,6 +366,9 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     "TenantSettings.update": { settings: {} },
     "Projects.create": { name: "x" },
     "Projects.update": { name: "x" },
+    "Rooms.create": { id: "x", name: "x" },
+    "Rooms.update": { name: "x" },
+    "Rooms.trigger": { event: "x" },
     "ApiKeys.create": { name: "x", permissions: ["session:read"] },
     "ApiKeys.update": { name: "x" },
     "ApiKeys.rotate": {},

@@ -64,6 +64,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     const tenants = await parts.directory.tenants();
     await removeEndedJobs({ ...core.observer, storage: core.storage, now }, tenants);
     await services.notifications.sweep(tenants);
+    await services.rooms.sweep(tenants);
     // Last, because moving files to a bucket can take long.
     await services.uploadedFiles.sweepAll();
   };
@@ -112,6 +113,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       if (!isHandedOver) parts.hosts.close();
       await transports.closeConnections();
       await transports.close();
+      await services.rooms.close();
       await services.uploadedFiles.close();
       await services.denials.close();
       const agents = [core.catalogue.close(), core.podium?.records.close()];

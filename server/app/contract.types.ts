@@ -24,6 +24,8 @@ import type { InvitationsOperations } from "../people/invitations/invitations-op
 import type { MembersService } from "../people/members/members-service.ts";
 import type { SignInProvidersOperations } from "../people/providers/sign-in-providers-operations.ts";
 import type { RolesOperations } from "../people/roles/roles-operations.ts";
+import type { RoomsOperations } from "../rooms/rooms-operations.ts";
+import type { RoomsService } from "../rooms/rooms-service.ts";
 import type { ActivityOperations } from "../sessions/activity-operations.ts";
 import type { ActivityService } from "../sessions/activity-service.ts";
 import type { HistoryService } from "../sessions/history/history-service.ts";
@@ -65,6 +67,7 @@ export type MessageServices = Fits<
     history: HistoryService;
     files: FilesService;
     restoring: RestoreService;
+    rooms: RoomsService;
     members: MembersService;
   }
 >;
@@ -97,6 +100,7 @@ export type RestServices = Fits<
     credentials: CredentialsOperations;
     tenantSettings: SettingsOperations;
     projects: ProjectsOperations;
+    rooms: RoomsOperations;
     billing: BillingOperations;
     skills: SkillsOperations;
     automations: AutomationsOperations;

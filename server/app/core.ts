@@ -1,5 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import type { RoomsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { Config } from "../config/environment.ts";
@@ -18,6 +19,8 @@ export interface CoreOptions {
   /** The gateway's own version. */
   version: string;
   catalogue: AgentCatalogue;
+  /** Content of `ROOMS_FILE`; none by default. */
+  predefinedRooms?: RoomsFile;
   /** Null if no agents run on Podium. */
   podium?: Podium | null;
   verifier: TokenVerifier;

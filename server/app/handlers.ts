@@ -31,6 +31,8 @@ import { isOperator } from "../platform/operator-store.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
+import { RoomsOperations } from "../rooms/rooms-operations.ts";
+import { RoomsService } from "../rooms/rooms-service.ts";
 import { ActivityOperations } from "../sessions/activity-operations.ts";
 import { ActivityService } from "../sessions/activity-service.ts";
 import { AgentChecks } from "../sessions/agent/agent-checks.ts";
@@ -68,6 +70,7 @@ export function createMessageHandlers(
     history,
     files,
     restoring,
+    rooms: new RoomsService(services.rooms, services.access),
     members: new MembersService({
       storage,
       members,
@@ -150,6 +153,7 @@ export function createOperations(
       rotation: new TenantsRotation({ rotation: services.keyRotation, storage, platform: services.platform, sessions: directory }),
     }),
     tenantSettings: new SettingsOperations(store),
+    rooms: new RoomsOperations({ directory: services.rooms, streams, access, catalogue }),
     projects: new ProjectsOperations({ store, catalogue, now }),
     billing: new BillingOperations({
       storage,

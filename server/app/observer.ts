@@ -12,6 +12,8 @@ export interface Observer {
   message(outcome: MessageOutcome): void;
   request(outcome: RequestOutcome): void;
   committed(committed: readonly Committed[]): void;
+  /** Reports the part of a commit that belongs to rooms. */
+  roomsCommitted(committed: readonly Committed[]): void;
   /** Reports the start of a turn. The returned function reports its end. */
   turn(tenantId: string, record: SessionRecord, turnId: string): (outcome: string) => void;
   /**
@@ -40,6 +42,9 @@ export function createObserver({ metrics, tracing, log }: { metrics: Metrics; tr
     },
     committed(committed) {
       for (const { firstSeq, lastSeq } of committed) metrics.events.inc(lastSeq - firstSeq + 1);
+    },
+    roomsCommitted(committed) {
+      for (const { firstSeq, lastSeq } of committed) metrics.roomEvents.inc(lastSeq - firstSeq + 1);
     },
     turn(tenantId, { id: sessionId, agentType }, turnId) {
       metrics.runningTurns.inc();

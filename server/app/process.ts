@@ -1,5 +1,5 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
-import type { AgentsFile } from "../../generated/gateway/types.ts";
+import type { AgentsFile, RoomsFile } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { ASSISTANT, assistantFor } from "../agents/default-assistant.ts";
 import type { Podium } from "../agents/podium/podium.ts";
@@ -32,14 +32,25 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   if (!config.devMode && catalogue.hasProcesses) {
     log.warn("agents run as the gateway's system user, and can read its environment and data");
   }
+  const predefinedRooms = await orExit(() => configuredRooms(config));
   const identity = await identityFor(config, log);
   const verifier = identity ?? (await verifierFor(config, log));
-  const app = await startApp({ config, listener, version, catalogue, podium, verifier, identity, tracing, metrics, log }).catch(
-    (error: unknown) => {
-      log.fatal({ error }, "startup failed");
-      process.exit(EXIT_FAILURE);
-    },
-  );
+  const app = await startApp({
+    config,
+    listener,
+    version,
+    catalogue,
+    predefinedRooms,
+    podium,
+    verifier,
+    identity,
+    tracing,
+    metrics,
+    log,
+  }).catch((error: unknown) => {
+    log.fatal({ error }, "startup failed");
+    process.exit(EXIT_FAILURE);
+  });
   endOnSignals(app, log);
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
@@ -47,6 +58,10 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   process.stdout.write(`Diminuendo listens on http://${host}:${port}${mode}\n`);
   if (app.notice !== null) process.stdout.write(`${app.notice}\n`);
   if (config.ollamaUrl !== null) void addOllama(config.ollamaUrl, catalogue, log);
+}
+
+async function configuredRooms({ roomsFile }: Config): Promise<RoomsFile> {
+  return roomsFile === null ? {} : (await import("../rooms/rooms-file.ts")).readRoomsFile(roomsFile);
 }
 
 async function podiumOf({ podium, dataDir }: Config): Promise<Podium | null> {

@@ -29,6 +29,7 @@ import { MailDomains } from "../platform/mail-domains.ts";
 import { MembershipIndex } from "../platform/membership-index.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import type { RoleGrant } from "../request/role-grant.ts";
+import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { EncryptionKeys } from "../security/encryption-keys.ts";
 import { SealedSecrets } from "../security/sealed-secrets.ts";
 import { EventStreams } from "../sessions/event-streams.ts";
@@ -46,6 +47,7 @@ import type { Core } from "./core.ts";
 import { createUploadedFiles, type UploadedFiles } from "./files.ts";
 import { createIntegrations, type Integrations } from "./integrations.ts";
 import { createNotifications, type Notifications } from "./notifications.ts";
+import { createRooms } from "./rooms.ts";
 import type { SessionParts } from "./session-parts.ts";
 import { createWebhooks } from "./webhooks.ts";
 
@@ -84,6 +86,7 @@ export interface Services {
   uploadedFiles: UploadedFiles;
   restoring: RestoreService;
   skills: SkillsService;
+  rooms: RoomDirectory;
   webhooks: WebhooksOperations;
   automations: Automations;
   denials: Denials;
@@ -185,6 +188,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     uploadedFiles: createUploadedFiles(core, parts, { members, configStore }, apiKeyStore, encryptionKeys),
     restoring: new RestoreService({ storage, files, warn }),
     skills,
+    rooms: createRooms(core, parts, { members, configStore }),
     webhooks: createWebhooks(core, jobs, readers, secrets),
     automations: createAutomations(core, parts, { jobs, readers, members, sessions, turns, configStore }, secrets),
     denials: new Denials({ storage, warn }),

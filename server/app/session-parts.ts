@@ -1,5 +1,6 @@
 import { serializeError, serializeTurnQueued } from "../../generated/gateway/serializers.ts";
 import { EventLog } from "../../log/event-log.ts";
+import { LogBroadcaster } from "../../log/log-broadcaster.ts";
 import { textFrame } from "../../log/text-frame.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
@@ -15,6 +16,8 @@ import type { Core } from "./core.ts";
 /** The sessions of all tenants, with what their turns write to and are charged by. */
 export interface SessionParts {
   broadcaster: Broadcaster;
+  /** Publishes the events of rooms, which are committed together with those of sessions. */
+  roomBroadcaster: LogBroadcaster;
   eventLog: EventLog;
   credits: CreditLedger;
   budgets: BudgetStore;
@@ -34,11 +37,16 @@ const DISK_FULL = {
 
 export function createSessionParts({ storage, observer, catalogue, podium, config, gate, now }: Core): SessionParts {
   const broadcaster = new Broadcaster();
+  const roomBroadcaster = new LogBroadcaster();
   const eventLog = new EventLog({
     target: storage,
     publish: (committed) => {
       observer.committed(committed);
       broadcaster.publish(committed);
+      const ofRooms = committed.filter(({ logId }) => roomBroadcaster.participants(logId).size > 0);
+      if (ofRooms.length === 0) return;
+      observer.roomsCommitted(ofRooms);
+      roomBroadcaster.publish(ofRooms);
     },
     onStall: (stalled, reason, sessionIds) => {
       observer.stall(stalled, reason);
@@ -75,5 +83,5 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     loaded: (tenantId, sessionId) => directory.loaded(tenantId, sessionId),
     recentSessions: async (tenantId, limit) => (await list.page(tenantId, { limit, includeArchived: false })).sessions,
   });
-  return { broadcaster, eventLog, credits, budgets, directory, list, activity, uploads, provisions, hosts };
+  return { broadcaster, roomBroadcaster, eventLog, credits, budgets, directory, list, activity, uploads, provisions, hosts };
 }

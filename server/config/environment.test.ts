@@ -75,6 +75,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     expensiveLimit: null,
     agentsFile: null,
     podium: null,
+    roomsFile: null,
     ollamaUrl: null,
     encryptionKeys: [],
     integrationNetworks: [],

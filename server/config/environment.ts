@@ -23,6 +23,8 @@ export interface Config
   dataDir: string;
   devMode: boolean;
   agentsFile: string | null;
+  /** File with predefined rooms; null if there is none. */
+  roomsFile: string | null;
   /** Address of a local Ollama server whose models the gateway offers; null if there is none. */
   ollamaUrl: string | null;
   podium: PodiumConfig | null;
@@ -62,6 +64,7 @@ export function readConfig(variables: Env): Config {
     dataDir: env["DATA_DIR"] || "./data",
     devMode,
     agentsFile: env["AGENTS_FILE"] || null,
+    roomsFile: env["ROOMS_FILE"] || null,
     ollamaUrl: readOllama(env, problems),
     podium: readPodium(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),

@@ -46,6 +46,11 @@ export function projectNamespace(tenantId: string, projectId: string): string {
   return `${projectsNamespace(tenantId)}/${segment(projectId)}`;
 }
 
+/** The rooms of a tenant: the keys are their ids. */
+export function roomsNamespace(tenantId: string): string {
+  return `${tenantNamespace(tenantId)}/rooms`;
+}
+
 /** Index of a tenant's skills: the keys are their names, the values their ids. */
 export function skillsNamespace(tenantId: string): string {
   return `${tenantNamespace(tenantId)}/skills`;

@@ -90,7 +90,7 @@ export class OpenStore {
   /** Releases tenants without subscriptions that were last used before a time. @param since Unix milliseconds */
   letGo(since: number): void {
     for (const [tenantId, tenant] of this.#tenants) {
-      if (tenant.usedAt > since || !tenant.subscriptions.isEmpty) continue;
+      if (tenant.usedAt > since || tenant.isFollowed) continue;
       this.#tenants.delete(tenantId);
       tenant.close();
     }

@@ -52,6 +52,12 @@ export interface Found {
   readonly isStale: boolean;
 }
 
+/** Part of the gateway that follows a namespace. */
+interface Observer {
+  readonly namespace: string;
+  readonly onChange: (change: Change | null) => void;
+}
+
 /** Lookup in progress. */
 interface Lookup {
   readonly result: Promise<Known>;
@@ -74,6 +80,7 @@ export class TenantConfiguration {
   usedAt: number;
   readonly #options: TenantConfigurationOptions;
   readonly #watch: TenantWatch;
+  readonly #observers = new Set<Observer>();
   readonly #lookups = new Map<string, Lookup>();
   /** Number of lost connections to the store; see `Known.epoch`. */
   #epoch = 0;
@@ -92,11 +99,30 @@ export class TenantConfiguration {
         options.cache.dropAll(this);
         const revision = await readRevision(client, namespace);
         await this.subscriptions.catchUp(revision);
+        for (const { onChange } of this.#observers) onChange(null);
         return revision;
       },
       log,
     });
     void this.#watch.opened.then(options.onChanged);
+  }
+
+  /** Whether a client or a part of the gateway follows its changes. */
+  get isFollowed(): boolean {
+    return !this.subscriptions.isEmpty || this.#observers.size > 0;
+  }
+
+  /**
+   * Calls a function for each later change in a namespace, and with null after changes were missed.
+   *
+   * @returns a function that ends it
+   * @throws GatewayError CONFIG_UNAVAILABLE
+   */
+  async observe(namespace: string, onChange: Observer["onChange"]): Promise<() => void> {
+    await this.#ask(() => inTime(this.#watch.opened));
+    const observer = { namespace, onChange };
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
   }
 
   /**
@@ -277,6 +303,7 @@ export class TenantConfiguration {
     // The revision may contain further changes with higher versions.
     this.#learn(idOf(namespace, key), { entry, version, asOf: revision - 1, epoch }, false);
     this.subscriptions.take(change);
+    for (const observer of this.#observers) if (observer.namespace === namespace) observer.onChange(change);
     this.#options.onChanged();
   }
 

@@ -26,6 +26,8 @@ const BODIES: Readonly<Record<string, object | string>> = {
   "POST runId": { approved: true },
   "PATCH webhookId": { description: "Mine now" },
   "PATCH projectId": { name: "Mine now" },
+  "PATCH roomId": { name: "Mine now" },
+  "POST roomId": { event: "message" },
   "PUT integration": { token: "Mine now" },
   "PUT deviceId": { name: "Phone" },
   "POST fileId": {},
@@ -53,6 +55,7 @@ async function resources(gateway: TestGateway) {
   const { id: automationId } = await create("automations", { name: "secret automation", prompt: "go", agentType: "echo" });
   const { id: runId } = await create(`automations/${automationId}/run`, {});
   const { id: projectId } = await create("projects", { name: "secret project" });
+  await create("rooms", { id: "secret-room", name: "secret room" });
   const { id: skillId } = await create("skills", SKILL);
   const { id: invitationId, token } = await create("invitations", { role: "member" });
   await call(gateway, ADA, "PUT", "/api/v1/roles/support", { permissions: ["session:read"], description: "secret role" });
@@ -70,6 +73,7 @@ async function resources(gateway: TestGateway) {
     automationId: [automationId, randomUUID()],
     runId: [runId, randomUUID()],
     projectId: [projectId, randomUUID()],
+    roomId: ["secret-room", "no-such-room"],
     invitationId: [invitationId, randomUUID()],
     name: ["support", "another"],
     integration: ["nothing", "neither"],
@@ -114,7 +118,7 @@ test("another tenant's resources are answered like some that do not exist, are i
         gateway,
         EVE,
         method,
-        path.replace(`{${parameter}}`, id).replace("{deliveryId}", randomUUID()).replace("{step}", "work"),
+        path.replace(`{${parameter}}`, id).replace("{deliveryId}", randomUUID()).replace("{step}", "work").replace("{userId}", "eve"),
         body,
       );
       // Names of roles, credentials and devices are chosen by each tenant, so that these requests are about its own.

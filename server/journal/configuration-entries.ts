@@ -4,7 +4,7 @@ import { BY_GATEWAY, type EntryDraft, eventEntry, type Origin } from "../storage
 import type { Statement } from "../storage/requests.ts";
 
 /** Kinds of data with entries of their own. */
-type Kind = "setting" | "project" | "skill" | "device" | "credential" | "configuration";
+type Kind = "setting" | "project" | "skill" | "device" | "credential" | "room" | "configuration";
 
 /** State of an entry without its texts; null if there is none. */
 export type AuditedValue = Readonly<Record<string, unknown>> | null;
@@ -14,7 +14,7 @@ const NOT_USERS: readonly string[] = ["concordance", "gateway"];
 /** Namespaces of indexes, of markers for concurrent changes, and of times of use. Their entries say nothing about a change. */
 const BOOKKEEPING = /^(projects|skills|user:[^/]+\/devices|.*\/document|credentials\/uses)$/;
 /** Kinds of data whose entries have the key as their name. */
-const NAMED: Readonly<Record<string, Kind>> = { settings: "setting", credentials: "credential" };
+const NAMED: Readonly<Record<string, Kind>> = { settings: "setting", credentials: "credential", rooms: "room" };
 /** Records, with the key of their only entry that users see. */
 const RECORDS: readonly [kind: Kind, namespace: RegExp, key: string][] = [
   ["project", /^projects\/[^/]+$/, "project"],
@@ -22,7 +22,7 @@ const RECORDS: readonly [kind: Kind, namespace: RegExp, key: string][] = [
   ["device", /^user:[^/]+\/devices\/[^/]+$/, "device"],
 ];
 /** Fields of records that say nothing about a change. */
-const FIXED_FIELDS: readonly string[] = ["id", "createdAt", "createdBy", "updatedAt"];
+const FIXED_FIELDS: readonly string[] = ["id", "createdAt", "createdBy", "updatedAt", "incarnation"];
 
 /** A change as it is recorded. */
 export interface RecordedChange {
@@ -43,7 +43,7 @@ export function recordedChange(root: string, change: Change): RecordedChange | n
   const record = RECORDS.find(([, pattern, name]) => pattern.test(place) && name === key);
   const kind = record?.[0] ?? NAMED[place] ?? "configuration";
   const subject = record === undefined ? `${readable(place)}/${key}` : readable(place);
-  const fields = record !== undefined && isRecord(value) ? value : { value };
+  const fields = (record !== undefined || kind === "room") && isRecord(value) ? value : { value };
   if (op !== "set") return { change, kind, subject, after: null };
   // Not even the length of a credential is recorded.
   return { change, kind, subject, after: kind === "credential" ? {} : withoutTexts(fields) };

@@ -3,6 +3,14 @@ import { Counter, collectDefaultMetrics, Gauge, Histogram, type MetricObjectWith
 /** Histogram buckets in seconds. They start at 0.1 ms, because most operations take less than 1 ms. */
 const DURATION_BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
 
+/** Use of rooms at one moment. */
+export interface RoomCounts {
+  /** Rooms with people in them. */
+  occupied: number;
+  participants: number;
+  clients: number;
+}
+
 /** Prometheus metrics of the gateway. */
 export class Metrics {
   readonly #registry = new Registry();
@@ -92,6 +100,30 @@ export class Metrics {
     registers: this.#registers,
   });
 
+  readonly roomEvents = new Counter({
+    name: "diminuendo_room_events_total",
+    help: "Events of rooms that were committed.",
+    registers: this.#registers,
+  });
+
+  readonly roomClients = new Gauge({
+    name: "diminuendo_room_clients",
+    help: "Connections and streams that use rooms.",
+    registers: this.#registers,
+  });
+
+  readonly occupiedRooms = new Gauge({
+    name: "diminuendo_occupied_rooms",
+    help: "Rooms with people in them.",
+    registers: this.#registers,
+  });
+
+  readonly roomParticipants = new Gauge({
+    name: "diminuendo_room_participants",
+    help: "People in rooms, counted once in each room.",
+    registers: this.#registers,
+  });
+
   readonly storageStalled = new Gauge({
     name: "diminuendo_storage_stalled",
     help: "1 while there is no room on the disk.",
@@ -100,6 +132,8 @@ export class Metrics {
 
   /** Updates metrics that are counted elsewhere. Called before values are read. */
   update: () => void = () => undefined;
+  /** Returns the use of rooms. Called before values are read. */
+  countRooms: () => RoomCounts = () => ({ occupied: 0, participants: 0, clients: 0 });
 
   constructor() {
     collectDefaultMetrics({ register: this.#registry });
@@ -107,13 +141,21 @@ export class Metrics {
 
   /** Returns all metrics in the Prometheus text format. */
   text(): Promise<string> {
-    this.update();
+    this.#refresh();
     return this.#registry.metrics();
   }
 
   /** Returns all metrics as objects. */
   values(): Promise<MetricObjectWithValues<MetricValue<string>>[]> {
-    this.update();
+    this.#refresh();
     return this.#registry.getMetricsAsJSON();
+  }
+
+  #refresh(): void {
+    this.update();
+    const { occupied, participants, clients } = this.countRooms();
+    this.occupiedRooms.set(occupied);
+    this.roomParticipants.set(participants);
+    this.roomClients.set(clients);
   }
 }

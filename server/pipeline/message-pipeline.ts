@@ -33,6 +33,8 @@ export interface MessageConnection extends Subscriber {
   readonly membership: Membership | null;
   /** Whether the gateway has closed it, rather than its client. */
   readonly wasClosed: boolean;
+  /** Counts a message towards its rate limit. */
+  admit(type: string, arrivedAt: number): RateLimitResult;
   send(json: string): void;
   reply(json: string): Promise<void> | undefined;
   close(code: CloseCode, reason: string): void;
@@ -67,11 +69,12 @@ export class MessagePipeline<Connection extends MessageConnection> {
     this.#options = options;
   }
 
-  /** Handles one frame. Resolves when it has been answered; never rejects. */
-  async receive(connection: Connection, frame: Buffer, isBinary: boolean, rateLimit: RateLimitResult): Promise<void> {
+  /** Handles one frame. Resolves when it has been answered; never rejects. @param arrivedAt time on the clock of `performance.now()` */
+  async receive(connection: Connection, frame: Buffer, isBinary: boolean, arrivedAt: number): Promise<void> {
     const start = performance.now();
     const decoded = decode(frame, isBinary);
     const type = "row" in decoded ? decoded.row.type : "";
+    const rateLimit = connection.admit(type, arrivedAt);
     const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });
     const outcome =
       "refusal" in decoded ? this.#refuse(connection, rateLimit, decoded) : await this.#handle(connection, rateLimit, decoded);

@@ -3,6 +3,8 @@ import type { ErrorCode, ErrorDetail } from "../../generated/gateway/types.ts";
 /** Additional fields of a `GatewayError`. */
 export interface GatewayErrorData {
   sessionId?: string;
+  /** On `/ws`: the room that the message refers to. */
+  roomId?: string;
   retryAfterMs?: number;
   details?: ErrorDetail[];
   /** With `RANGE_NOT_SATISFIABLE`: size of the file in bytes. */

@@ -19,7 +19,7 @@ export function applyChanges(pool: DatabasePool, changes: readonly Change[]): Ch
 
 function keyOf(name: DatabaseName): string {
   if (name.kind === "platform") return name.kind;
-  return name.kind === "registry" ? `registry ${name.tenantId}` : `session ${name.sessionId}`;
+  return name.kind === "session" ? `session ${name.sessionId}` : `${name.kind} ${name.tenantId}`;
 }
 
 /** Makes changes of one database. */

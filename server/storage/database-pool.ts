@@ -5,13 +5,19 @@ import { StorageError } from "../../log/storage-error.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import type { Layout } from "./layout.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
+import { ROOMS_MIGRATIONS } from "./tables/rooms.ts";
 
 /** Identifies a database. */
-export type DatabaseName = { kind: "platform" } | { kind: "registry"; tenantId: string } | { kind: "session"; sessionId: string };
+export type DatabaseName =
+  | { kind: "platform" }
+  | { kind: "registry"; tenantId: string }
+  | { kind: "rooms"; tenantId: string }
+  | { kind: "session"; sessionId: string };
 
 const MIGRATIONS: Readonly<Record<DatabaseName["kind"], readonly string[]>> = {
   platform: PLATFORM_MIGRATIONS,
   registry: REGISTRY_MIGRATIONS,
+  rooms: ROOMS_MIGRATIONS,
   session: SESSION_MIGRATIONS,
 };
 
@@ -23,6 +29,7 @@ const ROW_BYTES = 4 * PAGE_BYTES;
 const LOG_BYTES: Readonly<Record<DatabaseName["kind"], number>> = {
   platform: 16 * 1024 * 1024,
   registry: 16 * 1024 * 1024,
+  rooms: 64 * 1024 * 1024,
   session: 64 * 1024 * 1024,
 };
 /** Size to which the file of a write-ahead log shrinks with the first commit after a checkpoint. */
@@ -215,6 +222,7 @@ export class DatabasePool {
 
 function pathOf(layout: Layout, name: DatabaseName): string {
   if (name.kind === "platform") return layout.platform;
+  if (name.kind === "rooms") return layout.rooms(name.tenantId);
   return name.kind === "registry" ? layout.registry(name.tenantId) : layout.sessionDatabase(name.sessionId);
 }
 

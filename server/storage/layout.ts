@@ -29,6 +29,16 @@ export class Layout {
     return join(this.tenant(tenantId), "registry.db");
   }
 
+  /** Database with the events of a tenant's rooms. */
+  rooms(tenantId: string): string {
+    return join(this.tenant(tenantId), "rooms.db");
+  }
+
+  /** Events of rooms that could not be applied, because the database is corrupt. */
+  parkedRoomEvents(tenantId: string): string {
+    return join(this.tenant(tenantId), "rooms.parked.journal");
+  }
+
   /** Folder for files about API keys that belong to no tenant. */
   get apiKeys(): string {
     return join(this.root, "api-keys");

@@ -10,6 +10,7 @@ import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
 import { JournalReader, type JournalSection } from "./journal-reader.ts";
 import type { Layout } from "./layout.ts";
 import { addToRegistered, type ProjectedSession, projectSessions, registeredSession } from "./registry-projection.ts";
+import { RoomApplier } from "./room-applier.ts";
 import {
   applySections,
   countQueuedTurns,
@@ -65,6 +66,8 @@ const PARKED = "parked.journal";
  * sessions: its events are written to `parked.journal` and applied after repair.
  */
 export class LogApplier {
+  /** Applies the sections of rooms. */
+  readonly rooms: RoomApplier;
   readonly #pool: DatabasePool;
   readonly #layout: Layout;
   readonly #journal: JournalReader;
@@ -80,11 +83,12 @@ export class LogApplier {
       onFault({ sessionId: "", tenantId: "", error: new StorageError(failure, `Removing a segment of the journal failed: ${message}`) });
     });
     this.#deletions = new Deletions(options);
+    this.rooms = new RoomApplier(pool, layout, this.#journal);
   }
 
   /** Number of bytes that have not been applied yet. */
   get backlogBytes(): number {
-    return this.#bytes;
+    return this.#bytes + this.rooms.backlogBytes;
   }
 
   /** Applies what earlier processes have left in the journal. */
@@ -159,10 +163,11 @@ export class LogApplier {
 
   /** Applies the pending events of all sessions, at least of one, until `performance.now()` reaches the deadline. */
   applyAll(deadline = Number.POSITIVE_INFINITY): Fault[] {
-    return this.#applyWhile(
+    const faults = this.#applyWhile(
       () => true,
       () => performance.now() < deadline,
     );
+    return [...faults, ...this.rooms.applyAll(deadline)];
   }
 
   /**
@@ -196,10 +201,12 @@ export class LogApplier {
     const now = performance.now();
     const isCrowded = this.#backlogs.size > this.#pool.capacity / 2;
     const delay = isCrowded ? CROWDED_DELAY_MS : DELAY_MS;
-    return this.#applyWhile(
+    const faults = this.#applyWhile(
       ([, { since, bytes }]) => now - since >= delay || (isCrowded && bytes >= CROWDED_BYTES),
       () => performance.now() < deadline,
     );
+    // Rooms get as much time as sessions, so that neither can keep the other waiting.
+    return [...faults, ...this.rooms.applyAll(performance.now() + deadline - now)];
   }
 
   /**
@@ -312,6 +319,10 @@ export class LogApplier {
 
   #add(placed: JournalSection): void {
     const { section } = placed;
+    if (section.kind === SECTION.roomEvents) {
+      this.rooms.add(placed);
+      return;
+    }
     if (section.kind === SECTION.deleted) {
       const { tenantId, logId: sessionId, payload } = section;
       const pending = this.#take(sessionId);

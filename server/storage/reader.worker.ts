@@ -5,6 +5,7 @@ import { type DatabaseName, DatabasePool, type OpenDatabase } from "./database-p
 import { Layout } from "./layout.ts";
 import { readEvents } from "./read-events.ts";
 import type { EventRun, ReaderCalls, ThreadOptions } from "./requests.ts";
+import { selectRoomEvents } from "./room-database.ts";
 import { serveCalls } from "./thread.ts";
 
 const { root, databases } = workerData as ThreadOptions;
@@ -17,6 +18,9 @@ serveCalls<ReaderCalls>({
   },
   events(request: ReaderCalls["events"]["request"]) {
     return eventsOf(request);
+  },
+  roomEvents({ tenantId, selection }: ReaderCalls["roomEvents"]["request"]) {
+    return read({ kind: "rooms", tenantId }, (opened) => selectRoomEvents(opened, selection));
   },
   ping: () => null,
   release({ database }: ReaderCalls["release"]["request"]) {

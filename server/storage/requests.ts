@@ -2,6 +2,7 @@ import type { DatabaseName } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
 import type { JournalPosition } from "./journal.ts";
 import type { HydratedSession } from "./log-applier.ts";
+import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
 
 /** A SQL column value. */
 export type SqlValue = string | number | null;
@@ -48,6 +49,12 @@ export interface WriterCalls {
   /** Like `events` of the reader, but includes events that have not been applied. */
   events: { request: ReaderCalls["events"]["request"]; result: EventRun };
   hydrate: { request: { position: JournalPosition; tenantId: string; sessionId: string }; result: HydratedSession | null };
+  /** Applies the committed events of a tenant's rooms. */
+  applyRoomEvents: { request: { position: JournalPosition; tenantId: string }; result: null };
+  /** Applies them, and opens the log of a room. */
+  openRoomLog: { request: { position: JournalPosition; tenantId: string; log: RoomLogRequest }; result: RoomLogState };
+  /** Applies them, and closes their database. */
+  closeRooms: { request: { position: JournalPosition; tenantId: string }; result: null };
   /** Applies all events, and closes all databases. */
   close: { request: { position: JournalPosition }; result: null };
 }
@@ -66,6 +73,7 @@ export interface ReaderCalls {
   query: { request: { database: DatabaseName; sql: string; params: readonly SqlValue[] }; result: Record<string, SqlValue>[] };
   /** Returns events after `afterSeq` up to `untilSeq`, limited by `maxBytes` and `maxCount`, but at least one if there is any. */
   events: { request: { sessionId: string; afterSeq: number; untilSeq: number; maxBytes: number; maxCount: number }; result: EventRun };
+  roomEvents: { request: { tenantId: string; selection: RoomSelection }; result: SelectedEvents };
   /** Checks that the thread is running. */
   ping: { request: Record<string, never>; result: null };
   /** Closes a database before it is removed. */

@@ -7,6 +7,7 @@ import { Journal, type JournalPosition } from "./journal.ts";
 import { Layout } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { Change, EventRun, JournalScope, ReaderCalls, SqlValue, Statement, WriterCalls } from "./requests.ts";
+import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
 import { type FaultListener, ThreadClient } from "./thread-client.ts";
 
 /** Number of committed bytes after which the writer thread is notified at once. */
@@ -180,6 +181,27 @@ export class Storage {
       () => this.#reader.call("events", request),
       () => this.#write("events", request),
     );
+  }
+
+  /** Opens the log of a room, and creates it if it is missing. */
+  openRoomLog(tenantId: string, log: RoomLogRequest): Promise<RoomLogState> {
+    return this.#write("openRoomLog", { position: this.#position, tenantId, log });
+  }
+
+  /** Applies the committed events of a tenant's rooms, so that `roomEvents` includes them. */
+  async applyRoomEvents(tenantId: string): Promise<void> {
+    await this.#write("applyRoomEvents", { position: this.#position, tenantId });
+  }
+
+  /** Reads events of a room whose log was opened. */
+  roomEvents(tenantId: string, selection: RoomSelection): Promise<SelectedEvents> {
+    return this.#reader.call("roomEvents", { tenantId, selection });
+  }
+
+  /** Applies the committed events of a tenant's rooms, and closes their database. */
+  async closeRooms(tenantId: string): Promise<void> {
+    await this.release({ kind: "rooms", tenantId });
+    await this.#write("closeRooms", { position: this.#position, tenantId });
   }
 
   /** Reads through the reader thread, or through the writer thread if the disk is full. */

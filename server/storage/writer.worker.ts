@@ -10,6 +10,7 @@ import { Layout } from "./layout.ts";
 import { LogApplier } from "./log-applier.ts";
 import { readEvents } from "./read-events.ts";
 import type { ThreadOptions, WriterCalls } from "./requests.ts";
+import { openRoomLog } from "./room-database.ts";
 import { post, serveCalls } from "./thread.ts";
 
 /** Interval for applying events whose delay has passed, in ms. */
@@ -78,6 +79,27 @@ serveCalls<WriterCalls>(
     hydrate({ position, tenantId, sessionId }: WriterCalls["hydrate"]["request"]) {
       applier.ingest(position);
       return applier.hydrate(tenantId, sessionId);
+    },
+    applyRoomEvents({ position, tenantId }: WriterCalls["applyRoomEvents"]["request"]) {
+      applier.ingest(position);
+      applier.rooms.apply(tenantId);
+      return null;
+    },
+    openRoomLog({ position, tenantId, log }: WriterCalls["openRoomLog"]["request"]) {
+      applier.ingest(position);
+      applier.rooms.apply(tenantId);
+      return openRoomLog(pool.get({ kind: "rooms", tenantId }), log);
+    },
+    closeRooms({ position, tenantId }: WriterCalls["closeRooms"]["request"]) {
+      applier.ingest(position);
+      try {
+        applier.rooms.apply(tenantId);
+      } catch (error) {
+        // A corrupt database must not prevent that its tenant is suspended or purged.
+        report([{ sessionId: "", tenantId, error: toStorageError(error) }]);
+      }
+      pool.release({ kind: "rooms", tenantId });
+      return null;
     },
     close({ position }: WriterCalls["close"]["request"]) {
       clearTimeout(applyTimer);

@@ -1,4 +1,5 @@
 import { onTestFinished } from "vitest";
+import type { RoomsFile } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import { type App, startApp } from "../app/app.ts";
@@ -15,6 +16,7 @@ import { TestClient } from "./test-client.ts";
 export interface TestGatewayOptions {
   dataDir?: string;
   catalogue?: AgentCatalogue;
+  predefinedRooms?: RoomsFile;
   podium?: Podium;
   /** Everyone authenticates with a token `tenant~user`; without it the gateway is in dev mode. */
   withTokens?: boolean;
@@ -60,6 +62,7 @@ export async function startTestGateway(options: TestGatewayOptions = {}): Promis
     listener: await HttpListener.open(config),
     version: "0.0.0-test",
     catalogue: options.catalogue ?? new AgentCatalogue(),
+    predefinedRooms: options.predefinedRooms ?? {},
     podium: options.podium ?? null,
     verifier: withTokens ? (options.verifier ?? namingVerifier) : devVerifier,
     tracing: NO_TRACING,

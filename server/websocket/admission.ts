@@ -49,6 +49,7 @@ export class Admission {
     else this.#leave(connection);
     this.#expected(connection);
     access.hold(connection, caller, "session:read");
+    connection.rooms?.renew(membership);
   }
 
   /** Removes a closed connection from its tenant and its sessions. */

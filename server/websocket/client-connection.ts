@@ -10,6 +10,7 @@ import { startResponseTimeout } from "../foundation/response-timeout.ts";
 import type { AccessEnd, AccessHolder } from "../people/access/open-access.ts";
 import { type RateLimitResult, RateWindow } from "../pipeline/rate-window.ts";
 import type { Membership } from "../request/membership.ts";
+import type { RoomConnection, RoomSeat } from "../rooms/rooms-service.ts";
 import type { Subscriber } from "../sessions/log/broadcaster.ts";
 import type { SessionLog } from "../sessions/log/session-log.ts";
 import type { WatchedConnection } from "./heartbeat.ts";
@@ -25,7 +26,7 @@ const CLOSE_TIMEOUT_MS = 2000;
  * WebSocket connection of a client. Writes frames directly to the socket, one buffer per event-loop tick; the WebSocket library
  * reads and handles the protocol.
  */
-export class ClientConnection implements Subscriber, WatchedConnection, AccessHolder {
+export class ClientConnection implements Subscriber, WatchedConnection, AccessHolder, RoomConnection {
   readonly clientId: string;
   readonly address: string;
   readonly #socket: Socket;
@@ -34,7 +35,9 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   membership: Membership | null = null;
   /** Time of the last data from the client, on the clock of `performance.now()`. */
   lastHeard: number;
+  rooms: RoomSeat | null = null;
   #rate: RateWindow | null = null;
+  #triggerRate: RateWindow | null = null;
   #joined: Map<string, Replay> | null = null;
   #outbox: Buffer[] = [];
   /** Whether the gateway has closed it. */
@@ -84,10 +87,14 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     return this.#joined?.has(sessionId) ?? false;
   }
 
-  /** Counts a message towards the rate limit. */
-  admit(): RateLimitResult {
+  /** Counts a message towards its rate limit. @param arrivedAt time on the clock of `performance.now()` */
+  admit(type: string, arrivedAt: number): RateLimitResult {
+    if (type === "trigger" && this.membership?.may("room:write")) {
+      this.#triggerRate ??= new RateWindow(LIMITS.triggersPerWindow);
+      return this.#triggerRate.admit(arrivedAt);
+    }
     this.#rate ??= new RateWindow();
-    return this.#rate.admit(performance.now());
+    return this.#rate.admit(arrivedAt);
   }
 
   /** Sends a JSON message. */

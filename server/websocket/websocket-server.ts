@@ -54,7 +54,7 @@ export class GatewayWebSocketServer implements SocketOwner {
     WebSocket: GatewaySocket,
     handleProtocols: (offered) => negotiate(offered).subprotocol ?? false,
   });
-  readonly #queues = new WeakMap<GatewaySocket, MessageQueue>();
+  readonly #queues = new WeakMap<ClientConnection, MessageQueue>();
   readonly #whenEmpty: (() => void)[] = [];
 
   constructor(options: WebSocketServerOptions) {
@@ -136,14 +136,14 @@ export class GatewayWebSocketServer implements SocketOwner {
 
   received(socket: GatewaySocket, connection: ClientConnection, frame: Buffer, isBinary: boolean): void {
     if (!connection.isOpen) return;
-    connection.lastHeard = performance.now();
-    const rateLimit = connection.admit();
-    let queue = this.#queues.get(socket);
+    const arrivedAt = performance.now();
+    connection.lastHeard = arrivedAt;
+    let queue = this.#queues.get(connection);
     if (queue === undefined) {
       queue = new MessageQueue(socket);
-      this.#queues.set(socket, queue);
+      this.#queues.set(connection, queue);
     }
-    queue.add(frame.length, () => this.#options.pipeline.receive(connection, frame, isBinary, rateLimit));
+    queue.add(frame.length, () => this.#options.pipeline.receive(connection, frame, isBinary, arrivedAt));
   }
 
   receivedTooMuch(connection: ClientConnection): void {
@@ -157,6 +157,8 @@ export class GatewayWebSocketServer implements SocketOwner {
     this.#options.onConnections(this.#connections.size);
     this.#options.heartbeat.remove(connection);
     this.#options.admission.dismiss(connection);
+    // Events that the client has sent before it closed the connection still reach their rooms.
+    this.#queues.get(connection)?.add(0, async () => connection.rooms?.close());
     if (this.#connections.size === 0) for (const resolve of this.#whenEmpty.splice(0)) resolve();
   }
 }

@@ -139,6 +139,24 @@ enum ErrorCode {
   /** The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. */
   @httpStatus(402) @rpcCode(-32048) BUDGET_EXCEEDED,
 
+  /** The room does not exist in the caller's tenant, or is private and the caller is not invited. */
+  @httpStatus(404) @rpcCode(-32002) ROOM_NOT_FOUND,
+
+  /** The tenant has a room with this ID already. */
+  @httpStatus(409) @rpcCode(-32042) ROOM_EXISTS,
+
+  /** The room holds `maxSize` other people. */
+  @httpStatus(409) @rpcCode(-32025) @retryable ROOM_FULL,
+
+  /** The caller may not join or read the room. Only its owner reads an inbox. */
+  @httpStatus(403) @rpcCode(-32003) JOIN_DENIED,
+
+  /** The room does not define an event with this name. */
+  @httpStatus(400) @rpcCode(-32602) EVENT_NOT_ALLOWED,
+
+  /** The data of the event does not match the schema that the room defines for it. */
+  @httpStatus(400) @rpcCode(-32602) VALIDATION_FAILED,
+
   /** The user is not a member of the tenant. */
   @httpStatus(404) @rpcCode(-32002) MEMBER_NOT_FOUND,
 

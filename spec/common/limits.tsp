@@ -203,6 +203,27 @@ enum Limit {
   /** Maximum number of automations of a tenant. */
   @unit("automations") automations: 1000,
 
+  /** Maximum number of rooms of a tenant, without predefined ones and inboxes. */
+  @unit("rooms") rooms: 10000,
+
+  /** Maximum number of rooms that a user can create within an hour. */
+  @unit("rooms") roomsPerHour: 100,
+
+  /** Maximum number of rooms that a connection can join at the same time. */
+  @unit("rooms") joinedRooms: 1000,
+
+  /** Maximum number of events that a connection can send to rooms within `messageWindow`. */
+  @unit("events") triggersPerWindow: 600,
+
+  /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. */
+  @unit("ms") roomRetention: 120000,
+
+  /** Time for which people stay in a room after their last connection was lost. */
+  @unit("ms") roomAbsence: 10000,
+
+  /** Maximum number of people in a room whose IDs are sent to its clients. */
+  @unit("people") roomNamedPeople: 200,
+
   /** Maximum number of roles of a tenant's own. */
   @unit("roles") ownRoles: 100,
 

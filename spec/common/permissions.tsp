@@ -77,6 +77,18 @@ enum Permission {
   /** Delete files of other users. */
   fileManage: "file:manage",
 
+  /** List and join rooms, and read their events. */
+  roomRead: "room:read",
+
+  /** Send events to rooms, and direct messages. */
+  roomWrite: "room:write",
+
+  /** Create rooms, and change and delete the caller's own. */
+  roomCreate: "room:create",
+
+  /** Enter all private rooms, and change and delete rooms of other users. */
+  roomManage: "room:manage",
+
   /** Read the names of credentials, and what uses them. */
   credentialRead: "credential:read",
 
@@ -112,6 +124,7 @@ enum Role {
     Permission.automationRead, Permission.automationWrite, Permission.automationManage,
     Permission.skillRead, Permission.skillWrite, Permission.skillManage,
     Permission.fileRead, Permission.fileWrite, Permission.fileManage,
+    Permission.roomRead, Permission.roomWrite, Permission.roomCreate, Permission.roomManage,
     Permission.credentialRead, Permission.credentialManage, Permission.integrationManage,
     Permission.configRead, Permission.configWrite, Permission.configManage,
     Permission.auditRead
@@ -127,6 +140,7 @@ enum Role {
     Permission.automationRead, Permission.automationWrite, Permission.automationManage,
     Permission.skillRead, Permission.skillWrite, Permission.skillManage,
     Permission.fileRead, Permission.fileWrite, Permission.fileManage,
+    Permission.roomRead, Permission.roomWrite, Permission.roomCreate, Permission.roomManage,
     Permission.credentialRead, Permission.credentialManage, Permission.integrationManage,
     Permission.configRead, Permission.configWrite, Permission.configManage,
     Permission.auditRead
@@ -141,6 +155,7 @@ enum Role {
     Permission.automationRead, Permission.automationWrite,
     Permission.skillRead, Permission.skillWrite,
     Permission.fileRead, Permission.fileWrite,
+    Permission.roomRead, Permission.roomWrite, Permission.roomCreate,
     Permission.configRead, Permission.configWrite
   )
   billing_admin,
@@ -152,6 +167,7 @@ enum Role {
     Permission.automationRead, Permission.automationWrite,
     Permission.skillRead, Permission.skillWrite,
     Permission.fileRead, Permission.fileWrite,
+    Permission.roomRead, Permission.roomWrite, Permission.roomCreate,
     Permission.configRead, Permission.configWrite
   )
   member,
@@ -163,6 +179,7 @@ enum Role {
     Permission.automationRead,
     Permission.skillRead,
     Permission.fileRead,
+    Permission.roomRead,
     Permission.configRead
   )
   viewer,

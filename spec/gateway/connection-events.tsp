@@ -130,6 +130,9 @@ model Error {
   /** Session that the error concerns. */
   sessionId?: SessionId;
 
+  /** Room that the error concerns. Without `messageType`, its events cannot be read, and the connection has left it. */
+  roomId?: RoomAddress;
+
   /** Time to wait before retrying, in milliseconds. */
   retryAfterMs?: Count;
 

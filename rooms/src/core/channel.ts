@@ -156,7 +156,7 @@ export class Channel implements LogSubscriber {
   async #openLog(): Promise<OpenLog> {
     const { storage, deletion } = this.#options;
     if (deletion !== undefined) await deletion;
-    const { log, epoch, removed, recent } = await storage.open(this.logId);
+    const { log, epoch, removed, recent } = await storage.open(this.logId, this.roomId);
     this.#open = { log, epoch, removed, recent: new RecentEvents(recent), trail: new Trail(log.committedSeq) };
     storage.broadcaster.joinLog(this.logId, this);
     return this.#open;

@@ -57,6 +57,12 @@ export class Retention {
     await this.#storage.delete(channel.logId);
   }
 
+  /** Removes the old events of a room now. */
+  async pruneNow(room: Room): Promise<void> {
+    if (room.channel.pruning === null) this.#start(room, RETENTION_MS);
+    await room.channel.pruning;
+  }
+
   #check(): void {
     const now = performance.now();
     for (const room of this.#rooms()) {

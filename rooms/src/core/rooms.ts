@@ -187,6 +187,12 @@ export class Rooms {
     return this.find(roomId, null).intake.send({ ...event, from });
   }
 
+  /** Removes the old events of a room now, for example those that an earlier process has left. Does nothing if it does not exist. */
+  async prune(roomId: string): Promise<void> {
+    const room = this.get(roomId);
+    if (room !== undefined) await this.#retention.pruneNow(room);
+  }
+
   /** Reads stored events, newest first. @throws RoomError */
   history(roomId: string, query: HistoryQuery = {}): Promise<RoomEvent[]> {
     return this.stored.read(this.find(roomId, null), query);
@@ -239,6 +245,7 @@ export class Rooms {
   async close(): Promise<void> {
     this.#retention.stop();
     await Promise.all(Array.from(this.#openLogs(), ({ log }) => log.whenPersisted()));
+    for (const { channel } of this.#all()) channel.close();
     await this.#options.storage.close?.();
   }
 

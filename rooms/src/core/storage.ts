@@ -59,7 +59,7 @@ export interface RoomStorage {
   /** Stores rooms that are made at run time, if the storage can do that. */
   readonly definitions?: DefinitionStore;
   /** Opens a log, and creates it if it is missing. */
-  open(logId: string): Promise<OpenedLog>;
+  open(logId: string, roomId: string): Promise<OpenedLog>;
   /** Returns the JSON of committed events. */
   history(selection: HistorySelection): Promise<string[]>;
   /** Removes events. Returns the newest one that was removed, by name. */

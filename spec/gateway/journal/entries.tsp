@@ -17,6 +17,7 @@ model JournalData {
   ...CredentialEntries;
   ...IntegrationEntries;
   ...WebhookEntries;
+  ...RoomEntries;
   ...AutomationEntries;
   ...FileEntries;
   ...CreditEntries;

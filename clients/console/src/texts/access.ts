@@ -155,6 +155,7 @@ export const accessText = {
     automation: "Automations",
     skill: "Skills",
     file: "Files",
+    room: "Rooms",
     credential: "Credentials",
     integration: "Integrations",
     config: "Configuration",

@@ -205,7 +205,7 @@ export class SessionHandle implements JoinedSession {
     this.#stream.notify({ type: "ended", error });
   }
 
-  #receiveDurable(event: Extract<ServerEvent, { seq: number; ts: number }>, size: number): boolean {
+  #receiveDurable(event: Extract<ServerEvent, { seq: number; ts: number; sessionId: string }>, size: number): boolean {
     const order = compareSeq(event.seq, this.#received);
     // The gateway sends no gaps, but another join of the same session on this connection may have moved the replay.
     if (order === "gap") this.#join();

@@ -18,7 +18,9 @@ import type {
   GetFileHistory,
   GetHistory,
   History,
+  JoinRoom,
   JoinSession,
+  LeaveRoom,
   LeaveSession,
   ListFiles,
   ListSessions,
@@ -30,6 +32,7 @@ import type {
   RenameSession,
   RestoreFile,
   RewindSession,
+  RoomJoined,
   RunTurn,
   SessionArchived,
   SessionCreated,
@@ -42,6 +45,9 @@ import type {
   StateSnapshot,
   Steer,
   StopTurn,
+  SubscribeRoom,
+  TriggerEvent,
+  Triggered,
   UnarchiveSession,
   UnwatchSessions,
   WatchSessions,
@@ -79,6 +85,10 @@ export interface Calls {
   withdraw_turn: { message: WithdrawTurn; reply: Ack };
   set_mode: { message: SetMode; reply: Ack };
   set_option: { message: SetOption; reply: Ack };
+  join_room: { message: JoinRoom; reply: RoomJoined };
+  leave_room: { message: LeaveRoom; reply: Ack };
+  subscribe_room: { message: SubscribeRoom; reply: Ack };
+  trigger: { message: TriggerEvent; reply: Triggered };
 }
 
 /** The `type` of a message. */
@@ -108,4 +118,7 @@ export const READS: { readonly [type: string]: true | { readonly property: strin
   manage_members: {"property":"action","values":["list"]},
   watch_sessions: true,
   unwatch_sessions: true,
+  join_room: true,
+  leave_room: true,
+  subscribe_room: true,
 };

@@ -105,6 +105,18 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   INSUFFICIENT_CREDITS: { status: 402, retryable: false },
   /** The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. */
   BUDGET_EXCEEDED: { status: 402, retryable: false },
+  /** The room does not exist in the caller's tenant, or is private and the caller is not invited. */
+  ROOM_NOT_FOUND: { status: 404, retryable: false },
+  /** The tenant has a room with this ID already. */
+  ROOM_EXISTS: { status: 409, retryable: false },
+  /** The room holds `maxSize` other people. */
+  ROOM_FULL: { status: 409, retryable: true },
+  /** The caller may not join or read the room. Only its owner reads an inbox. */
+  JOIN_DENIED: { status: 403, retryable: false },
+  /** The room does not define an event with this name. */
+  EVENT_NOT_ALLOWED: { status: 400, retryable: false },
+  /** The data of the event does not match the schema that the room defines for it. */
+  VALIDATION_FAILED: { status: 400, retryable: false },
   /** The user is not a member of the tenant. */
   MEMBER_NOT_FOUND: { status: 404, retryable: false },
   /** The tenant must keep at least one owner. */

@@ -30,6 +30,11 @@ import type {
   QuestionAnswered,
   QuestionRequested,
   QueueUpdated,
+  RoomDeleted,
+  RoomEvent,
+  RoomJoined,
+  RoomPresence,
+  RoomSynced,
   SandboxInit,
   SandboxProvisioning,
   SandboxRemoved,
@@ -59,6 +64,7 @@ import type {
   ToolCallUpdate,
   ToolError,
   ToolResult,
+  Triggered,
   TurnComplete,
   TurnError,
   TurnQueued,
@@ -135,6 +141,12 @@ export interface EventMap {
   automation_run: AutomationRun;
   inbox_item: InboxItem;
   inbox_changed: InboxChanged;
+  room_joined: RoomJoined;
+  triggered: Triggered;
+  room_event: RoomEvent;
+  room_synced: RoomSynced;
+  room_presence: RoomPresence;
+  room_deleted: RoomDeleted;
 }
 
 /** The `type` of an event. */

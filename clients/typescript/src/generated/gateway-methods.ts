@@ -302,4 +302,47 @@ export abstract class GatewayMethods {
   setOption(fields: Fields<"set_option">): Promise<ReplyTo<"set_option">> {
     return this.request("set_option", fields);
   }
+
+  /**
+   * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
+   * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+   *
+   * Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
+   * `JOIN_DENIED` for the inbox of another member.
+   *
+   * Requires `room:read`. The reply is `room_joined`.
+   */
+  joinRoom(fields: Fields<"join_room">): Promise<ReplyTo<"join_room">> {
+    return this.request("join_room", fields);
+  }
+
+  /**
+   * Leaves a room. Has no effect if the connection has not joined it.
+   *
+   * Requires `room:read`. The reply is `ack`.
+   */
+  leaveRoom(fields: Fields<"leave_room">): Promise<ReplyTo<"leave_room">> {
+    return this.request("leave_room", fields);
+  }
+
+  /**
+   * Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.
+   *
+   * Requires `room:read`. The reply is `ack`.
+   */
+  subscribeRoom(fields: Fields<"subscribe_room">): Promise<ReplyTo<"subscribe_room">> {
+    return this.request("subscribe_room", fields);
+  }
+
+  /**
+   * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
+   * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
+   *
+   * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+   *
+   * Requires `room:write`. The reply is `triggered`.
+   */
+  trigger(fields: Fields<"trigger">): Promise<ReplyTo<"trigger">> {
+    return this.request("trigger", fields);
+  }
 }

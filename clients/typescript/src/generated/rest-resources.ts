@@ -111,6 +111,8 @@ import type {
   NewKeyRotation,
   NewProject,
   NewRole,
+  NewRoom,
+  NewRoomEvent,
   NewSession,
   NewSessionPullRequest,
   NewSignInProvider,
@@ -140,6 +142,18 @@ import type {
   RoleDefinition,
   RoleDefinitionPage,
   RoleName,
+  Room,
+  RoomAddress,
+  RoomEvent,
+  RoomEventFilter,
+  RoomEventPage,
+  RoomId,
+  RoomPage,
+  RoomParticipant,
+  RoomParticipantPage,
+  RoomPatch,
+  RoomSummary,
+  SentRoomEvent,
   Session,
   SessionActivity,
   SessionId,
@@ -771,6 +785,91 @@ export interface ProjectsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+}
+
+export interface RoomsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface RoomsCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewRoom;
+}
+
+export interface RoomsReadParams {
+  readonly roomId: RoomId;
+}
+
+export interface RoomsUpdateParams {
+  readonly roomId: RoomId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: RoomPatch;
+}
+
+export interface RoomsDeleteParams {
+  readonly roomId: RoomId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+}
+
+export interface RoomsInviteParams {
+  readonly roomId: RoomId;
+  readonly userId: UserId;
+}
+
+export interface RoomsUninviteParams {
+  readonly roomId: RoomId;
+  readonly userId: UserId;
+}
+
+export interface RoomsParticipantsParams {
+  readonly roomId: RoomId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface RoomsEventsParams {
+  readonly roomId: RoomAddress;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`. */
+  readonly event?: RoomEventFilter[];
+  /** Order of the events in pages. */
+  readonly order?: "oldest" | "newest";
+  /** Return only events after this sequence number. Ignored if `Last-Event-ID` is given. */
+  readonly afterSeq?: Count;
+  /** Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned. */
+  readonly epoch?: Epoch;
+  /** Sequence number of the last event that the client has received. An empty value is ignored. */
+  readonly lastEventId?: Count;
+}
+
+export interface RoomsTriggerParams {
+  readonly roomId: RoomAddress;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewRoomEvent;
 }
 
 export interface ApiKeysListParams {
@@ -2242,6 +2341,117 @@ export class ProjectsRest {
   }
 }
 
+export class RoomsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the rooms that the caller may see, sorted by ID.
+   *
+   * Requires `room:read`. `GET /api/v1/rooms`.
+   */
+  list(input: RoomsListParams = {}, options?: RequestOptions): RestPages<RoomPage, RoomSummary> {
+    return this.#rest.pages<RoomPage, RoomSummary>({"method":"GET","path":"/api/v1/rooms","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
+   * `roomsPerHour` rooms in the last hour.
+   *
+   * Requires `room:create`. `POST /api/v1/rooms`.
+   */
+  create(input: RoomsCreateParams, options?: RequestOptions): Promise<Answer<Room>> {
+    return this.#rest.request<Room>({"method":"POST","path":"/api/v1/rooms","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns the definition of a room.
+   *
+   * Requires `room:read`. `GET /api/v1/rooms/{roomId}`.
+   */
+  read(input: RoomsReadParams, options?: RequestOptions): Promise<Answer<Room>> {
+    return this.#rest.request<Room>({"method":"GET","path":"/api/v1/rooms/{roomId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Updates a room. Omitted fields stay unchanged. Requires `room:manage` for a room of another user; fails with `FORBIDDEN` for a predefined one.
+   *
+   * Requires `room:create`. `PATCH /api/v1/rooms/{roomId}`.
+   */
+  update(input: RoomsUpdateParams, options?: RequestOptions): Promise<Answer<Room>> {
+    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
+   * `FORBIDDEN` for a predefined one.
+   *
+   * Requires `room:create`. `DELETE /api/v1/rooms/{roomId}`.
+   */
+  delete(input: RoomsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
+   * inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
+   * is full.
+   *
+   * Requires `room:create`. `PUT /api/v1/rooms/{roomId}/members/{userId}`.
+   */
+  invite(input: RoomsInviteParams, options?: RequestOptions): Promise<Answer<Room>> {
+    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
+   * invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
+   *
+   * Requires `room:read`. `DELETE /api/v1/rooms/{roomId}/members/{userId}`.
+   */
+  uninvite(input: RoomsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none"}, input, options);
+  }
+
+  /**
+   * Lists the people who are in a room, sorted by ID.
+   *
+   * Requires `room:read`. `GET /api/v1/rooms/{roomId}/participants`.
+   */
+  participants(input: RoomsParticipantsParams, options?: RequestOptions): RestPages<RoomParticipantPage, RoomParticipant> {
+    return this.#rest.pages<RoomParticipantPage, RoomParticipant>({"method":"GET","path":"/api/v1/rooms/{roomId}/participants","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
+   * `roomRetention`.
+   *
+   * With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
+   *
+   * - first `room_joined`,
+   * - then the events after `Last-Event-ID` or `afterSeq`, each as `room_event` with its `seq` as `id`; without either, this part is empty,
+   * - then `room_synced`, followed by live events and `room_presence`,
+   * - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
+   *
+   * Requires `room:read`. `GET /api/v1/rooms/{roomId}/events`.
+   */
+  events(input: RoomsEventsParams, options?: RequestOptions): RestPages<RoomEventPage, RoomEvent> {
+    return this.#rest.pages<RoomEventPage, RoomEvent>({"method":"GET","path":"/api/v1/rooms/{roomId}/events","body":"json","query":["limit","cursor","event","order","afterSeq","epoch"],"headers":{"lastEventId":"last-event-id"}}, input, options);
+  }
+
+  /**
+   * Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed.
+   *
+   * Requires `room:write`. `POST /api/v1/rooms/{roomId}/events`.
+   */
+  trigger(input: RoomsTriggerParams, options?: RequestOptions): Promise<Answer<SentRoomEvent>> {
+    return this.#rest.request<SentRoomEvent>({"method":"POST","path":"/api/v1/rooms/{roomId}/events","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+}
+
 export class ApiKeysRest {
   readonly #rest: RestCaller;
 
@@ -3188,6 +3398,7 @@ export const EVENT_STREAM_ROUTES = {
   journalList: {"method":"GET","path":"/api/v1/journal","body":"json","query":["limit","cursor","type","subject","actor","from","to","order"],"headers":{"lastEventId":"last-event-id"}},
   sessionsEvents: {"method":"GET","path":"/api/v1/sessions/{sessionId}/events","body":"json","query":["limit","cursor","afterSeq","epoch"],"headers":{"lastEventId":"last-event-id"}},
   activityList: {"method":"GET","path":"/api/v1/activity","body":"json","query":["limit","cursor","waiting","recent"]},
+  roomsEvents: {"method":"GET","path":"/api/v1/rooms/{roomId}/events","body":"json","query":["limit","cursor","event","order","afterSeq","epoch"],"headers":{"lastEventId":"last-event-id"}},
 } as const;
 
 /** All endpoints by resource. */
@@ -3208,6 +3419,7 @@ export class RestResources {
   readonly inbox: InboxRest;
   readonly tenantSettings: TenantSettingsRest;
   readonly projects: ProjectsRest;
+  readonly rooms: RoomsRest;
   readonly apiKeys: ApiKeysRest;
   readonly roles: RolesRest;
   readonly jobs: JobsRest;
@@ -3242,6 +3454,7 @@ export class RestResources {
     this.inbox = new InboxRest(rest);
     this.tenantSettings = new TenantSettingsRest(rest);
     this.projects = new ProjectsRest(rest);
+    this.rooms = new RoomsRest(rest);
     this.apiKeys = new ApiKeysRest(rest);
     this.roles = new RolesRest(rest);
     this.jobs = new JobsRest(rest);

@@ -616,6 +616,9 @@ export interface Checkout {
   commit?: string;
 }
 
+/** Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value. */
+export type ClientEventId = string;
+
 /** ID by which an application is registered at an issuer. */
 export type ClientId = string;
 
@@ -1146,6 +1149,8 @@ export interface Error {
   messageType?: string;
   /** Session that the error concerns. */
   sessionId?: SessionId;
+  /** Room that the error concerns. Without `messageType`, its events cannot be read, and the connection has left it. */
+  roomId?: RoomAddress;
   /** Time to wait before retrying, in milliseconds. */
   retryAfterMs?: Count;
   /** The invalid fields of the message. */
@@ -1156,7 +1161,7 @@ export interface Error {
  * Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number
  * and `error.data.code` the name. Several names may share a number.
  */
-export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "INTERNAL";
+export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "ROOM_NOT_FOUND" | "ROOM_EXISTS" | "ROOM_FULL" | "JOIN_DENIED" | "EVENT_NOT_ALLOWED" | "VALIDATION_FAILED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "INTERNAL";
 
 /** An invalid field of a message or request. */
 export interface ErrorDetail {
@@ -1992,6 +1997,26 @@ export type JobState = "queued" | "running" | "done" | "failed" | "dead" | "canc
 export type JobType = string;
 
 /**
+ * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
+ * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+ *
+ * Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
+ * `JOIN_DENIED` for the inbox of another member.
+ */
+export interface JoinRoom {
+  type: "join_room";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  roomId: RoomAddress;
+  /** Sequence number of the last event that the client has received. Without it, only new events follow. */
+  afterSeq?: Count;
+  /** Epoch of the log that `afterSeq` refers to. */
+  epoch?: Epoch;
+  /** Names of the events to receive; the room's `defaultSubscriptions` by default. */
+  events?: RoomSubscriptions;
+}
+
+/**
  * Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order
  * and each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a
  * session again restarts from the given cursor.
@@ -2234,6 +2259,10 @@ export interface JournalData {
   /** A webhook was deleted. */
   "webhook.deleted": {
   };
+  /** A room was created or changed, or a user was invited to it or removed from it. */
+  "room.changed": ConfigurationData;
+  /** A room was deleted. */
+  "room.deleted": ConfigurationData;
   /** An automation was created. */
   "automation.created": {
   };
@@ -2416,6 +2445,14 @@ export interface KeyRotation {
   unreadable: Count;
   /** Up to 100 of the unreadable secrets. */
   examples: UnreadableSecret[];
+}
+
+/** Leaves a room. Has no effect if the connection has not joined it. */
+export interface LeaveRoom {
+  type: "leave_room";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  roomId: RoomAddress;
 }
 
 /** Unsubscribes the connection from a session. Has no effect if the connection has not joined it. */
@@ -2768,6 +2805,38 @@ export interface NewRole {
   permissions: Permission[];
 }
 
+/** Request body for creating a room. */
+export interface NewRoom {
+  id: RoomId;
+  name: RoomName;
+  description?: RoomDescription;
+  /** Maximum number of people; unlimited by default. */
+  maxSize?: RoomCapacity;
+  /** Audience of the room; `public` by default. */
+  visibility?: RoomVisibility;
+  /** Users who are invited, if the room is private. */
+  members?: RoomMembers;
+  /** Events that clients receive unless they choose others; all by default. */
+  defaultSubscriptions?: RoomSubscriptions;
+  /** Number of stored events that clients receive when they join; none by default. */
+  syncHistoryOnJoin?: RoomJoinHistory;
+  /** Events that the room accepts; any by default, without storing them. */
+  events?: RoomEventDefinitions;
+  /** Agents that take part; none by default. */
+  agents?: RoomAgents;
+}
+
+/** An event that a client sends to a room. */
+export interface NewRoomEvent {
+  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it. */
+  event: RoomEventName;
+  /** Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event. */
+  data?: unknown;
+  /** Additional data, which no schema checks. */
+  meta?: Record<string, unknown>;
+  clientEventId?: ClientEventId;
+}
+
 /** Request body for creating a session. */
 export interface NewSession {
   /** Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default. */
@@ -2917,7 +2986,7 @@ export interface PatchOperation {
 export type PendingRequest = QuestionRequested | PermissionRequested;
 
 /** Permissions that roles grant to the members of a tenant. */
-export type Permission = "session:create" | "session:read" | "session:write" | "session:delete" | "session:archive" | "session:steer" | "member:read" | "member:write" | "member:delete" | "billing:read" | "billing:write" | "tenant:admin" | "project:read" | "project:write" | "project:manage" | "automation:read" | "automation:write" | "automation:manage" | "skill:read" | "skill:write" | "skill:manage" | "file:read" | "file:write" | "file:manage" | "credential:read" | "credential:manage" | "integration:manage" | "config:read" | "config:write" | "config:manage" | "audit:read";
+export type Permission = "session:create" | "session:read" | "session:write" | "session:delete" | "session:archive" | "session:steer" | "member:read" | "member:write" | "member:delete" | "billing:read" | "billing:write" | "tenant:admin" | "project:read" | "project:write" | "project:manage" | "automation:read" | "automation:write" | "automation:manage" | "skill:read" | "skill:write" | "skill:manage" | "file:read" | "file:write" | "file:manage" | "room:read" | "room:write" | "room:create" | "room:manage" | "credential:read" | "credential:manage" | "integration:manage" | "config:read" | "config:write" | "config:manage" | "audit:read";
 
 /** A decision that a user can make about a permission request. */
 export interface PermissionOption {
@@ -3432,6 +3501,262 @@ export interface RoleDefinitionPage {
 /** Name of a role: a predefined one, such as `member`, or one of the tenant's own. */
 export type RoleName = string;
 
+/** A room with its definition. */
+export interface Room {
+  id: RoomId;
+  name: RoomName;
+  description?: RoomDescription;
+  /** Maximum number of people. Absent if there is no limit. */
+  maxSize?: RoomCapacity;
+  /** Audience of the room. */
+  visibility: RoomVisibility;
+  /** Users who are invited, if the room is private. */
+  members: RoomMembers;
+  /** Events that clients receive unless they choose others. */
+  defaultSubscriptions: RoomSubscriptions;
+  syncHistoryOnJoin: RoomJoinHistory;
+  /** Events that the room accepts. */
+  events: RoomEventDefinitions;
+  /** Agents that take part. */
+  agents: RoomAgents;
+  /** User who has changed `agents` last, and for whom they work. Absent if nobody has. */
+  agentsSetBy?: UserId;
+  /** Whether the room comes from `ROOMS_FILE`. Clients cannot change or delete such a room. */
+  predefined: boolean;
+  /** User who created the room. Absent for a predefined one. */
+  createdBy?: UserId;
+  /** Creation time. Absent for a predefined room. */
+  createdAt?: Instant;
+  /** Time of the last change. Absent for a predefined room. */
+  updatedAt?: Instant;
+}
+
+/**
+ * ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
+ * members send events of any name to it without joining. It stores the last 100.
+ */
+export type RoomAddress = string;
+
+/** An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type. */
+export interface RoomAgent {
+  /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
+  agentType: AgentType;
+  /** Names of the events that start a turn; `*` for all. Events of agents start none. */
+  events: RoomEventFilter[];
+  /** Name of the event that contains an answer. The room has to accept it. */
+  answerEvent: RoomEventName;
+  /** Text that the agent receives before the first event. */
+  instructions?: string;
+}
+
+/** Agents that take part in a room. Changing them requires `session:create` and `session:write`. */
+export type RoomAgents = RoomAgent[];
+
+/** Maximum number of people in a room at the same time. Each counts once, whatever the number of connections. */
+export type RoomCapacity = number;
+
+/** A room was deleted, or the caller may not see it any longer. The connection has left it. */
+export interface RoomDeleted {
+  type: "room_deleted";
+  roomId: RoomAddress;
+}
+
+/** Text that tells people what a room or an event is for. */
+export type RoomDescription = string;
+
+/** An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order. */
+export interface RoomEvent {
+  type: "room_event";
+  roomId: RoomAddress;
+  /** Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed. */
+  seq: Seq;
+  /** Time of the event. */
+  ts: UnixMillis;
+  /** Name of the event. */
+  event: RoomEventName;
+  /** Sender, set by the gateway: the ID of a user, or `agent:` and an agent type. */
+  from: UserId;
+  /** Content of the event. */
+  data: unknown;
+  /** Additional data of the sender, which no schema has checked. */
+  meta?: Record<string, unknown>;
+  clientEventId?: ClientEventId;
+}
+
+/** An event that a room accepts. */
+export interface RoomEventDefinition {
+  /** Name of the event, unique in the room; `*` for all names without a definition of their own. */
+  name: RoomEventFilter;
+  description?: RoomDescription;
+  /**
+   * JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
+   * `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.
+   */
+  schema?: Record<string, unknown>;
+  /** Storage of these events. */
+  history?: RoomHistory;
+}
+
+/** Events that a room accepts. An empty list rejects all. */
+export type RoomEventDefinitions = RoomEventDefinition[];
+
+/** Name of an event in a room, or `*` for any. */
+export type RoomEventFilter = string;
+
+/** Name of an event in a room. */
+export type RoomEventName = string;
+
+/** A page of the events of a room. */
+export interface RoomEventPage {
+  /** Items of this page. */
+  items: RoomEvent[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+  /** Sequence number of the last event of the room; 0 if there is none. */
+  lastSeq: Count;
+  /** Epoch of the room's log. */
+  epoch: Epoch;
+}
+
+/** Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume. */
+export interface RoomHistory {
+  /** Whether the room stores these events. */
+  enabled: boolean;
+  /** Number of newest events that the room stores. */
+  limit: number;
+}
+
+/** ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed. */
+export type RoomId = string;
+
+/** Number of stored events that clients receive when they join, of all names together; 0 for none. */
+export type RoomJoinHistory = number;
+
+/** The connection has joined a room. */
+export interface RoomJoined {
+  type: "room_joined";
+  /** The `ref` of the message that this event answers. Absent if that message had none, and in announcements. */
+  ref?: Ref;
+  roomId: RoomAddress;
+  /** The room at the time of joining. */
+  room: RoomSummary;
+  /** Epoch of the room's log. A room that is deleted and created again, or restored from a backup, has another one. */
+  epoch: Epoch;
+  /** Sequence number of the last event of the room; 0 if there is none. */
+  lastSeq: Count;
+  /**
+   * Events that follow.
+   * - `live`: only new events, because no `afterSeq` was given.
+   * - `continued`: the events after `afterSeq`.
+   * - `reset`: all events that the room still stores, because the cursor does not belong to this log, or an event after it was removed
+   * that the client subscribes to. The client MUST discard the events that it has stored.
+   */
+  resume: "live" | "continued" | "reset";
+  /** Names of the events that the connection receives. */
+  events: RoomSubscriptions;
+  /** People in the room, including the caller; at most `roomNamedPeople`. `room.size` is their full number. */
+  participants: RoomParticipant[];
+  /** Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`. */
+  history?: RoomEvent[];
+}
+
+/** Users who are invited to a private room. */
+export type RoomMembers = UserId[];
+
+/** Display name of a room. */
+export type RoomName = string;
+
+/** A page of rooms, sorted by ID. */
+export interface RoomPage {
+  /** Items of this page. */
+  items: RoomSummary[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** A person in a room, counted once whatever the number of connections. */
+export interface RoomParticipant {
+  userId: UserId;
+}
+
+/** A page of the people in a room, sorted by ID. */
+export interface RoomParticipantPage {
+  /** Items of this page. */
+  items: RoomParticipant[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+  /** Number of people in the room. */
+  size: Count;
+}
+
+/** Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole. */
+export interface RoomPatch {
+  name?: RoomName;
+  /** New description; null to remove it. */
+  description?: RoomDescription | null;
+  /** New maximum number of people; null for no limit. People who are in the room stay. */
+  maxSize?: RoomCapacity | null;
+  /** New audience. People who may not see the room any longer receive `room_deleted`. */
+  visibility?: RoomVisibility;
+  /** Users who are invited, if the room is private. */
+  members?: RoomMembers;
+  /** Events that clients receive who join from now on, unless they choose others. */
+  defaultSubscriptions?: RoomSubscriptions;
+  syncHistoryOnJoin?: RoomJoinHistory;
+  /** Events that the room accepts from now on. */
+  events?: RoomEventDefinitions;
+  /** Agents that take part from now on. */
+  agents?: RoomAgents;
+}
+
+/**
+ * People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
+ * leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+ */
+export interface RoomPresence {
+  type: "room_presence";
+  roomId: RoomAddress;
+  /** Number of people in the room. */
+  size: Count;
+  /** People who have entered. Absent if the room holds more than `roomNamedPeople`. */
+  joined?: RoomParticipant[];
+  /** People who have left. Absent if the room holds more than `roomNamedPeople`. */
+  left?: RoomParticipant[];
+}
+
+/** Names of the events that a client receives; `*` for all. */
+export type RoomSubscriptions = RoomEventFilter[];
+
+/** A room or an inbox with the number of people in it. */
+export interface RoomSummary {
+  id: RoomAddress;
+  name: RoomName;
+  description?: RoomDescription;
+  /** Number of people in the room. */
+  size: Count;
+  /** Maximum number of people. Absent if there is no limit. */
+  maxSize?: RoomCapacity;
+  /** Audience of the room. */
+  visibility: RoomVisibility;
+  /** Names of the events that the room accepts; `*` for any. */
+  eventNames: RoomEventFilter[];
+  /** Whether clients cannot change or delete it: true for a room of `ROOMS_FILE`, and for an inbox. */
+  predefined: boolean;
+  /** User who created the room. Absent for a predefined one. */
+  createdBy?: UserId;
+}
+
+/** All events that the client has missed in a room were sent. Later ones are live. */
+export interface RoomSynced {
+  type: "room_synced";
+  roomId: RoomAddress;
+  /** The client has everything up to this sequence number. Pass it, or that of a later event, as `afterSeq` to resume. */
+  seq: Count;
+}
+
+/** Audience of a room. */
+export type RoomVisibility = "public" | "private";
+
 /** Cause of a run: a trigger, or a user who has started it. */
 export type RunCause = "schedule" | "interval" | "event" | "webhook" | "user";
 
@@ -3549,6 +3874,18 @@ export interface ScheduleTrigger {
   cron: CronPattern;
   /** Time zone of the pattern. */
   timeZone: TimeZone;
+}
+
+/** Position of an event that was sent to a room. */
+export interface SentRoomEvent {
+  /** Sequence number of the event in the log of the room. */
+  seq: Seq;
+  /** Epoch of the room's log. */
+  epoch: Epoch;
+  /** Time of the event. */
+  ts: UnixMillis;
+  /** True if the `clientEventId` was used before. No new event was sent; `seq` names the earlier one. */
+  duplicate: boolean;
 }
 
 /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
@@ -4131,6 +4468,16 @@ export interface StopTurn {
   sessionId: SessionId;
 }
 
+/** Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room. */
+export interface SubscribeRoom {
+  type: "subscribe_room";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  roomId: RoomAddress;
+  /** Names of the events to receive from now on. */
+  events: RoomSubscriptions;
+}
+
 /**
  * Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other
  * characters fails with `AUTH_FAILED`.
@@ -4386,11 +4733,47 @@ export interface ToolResult {
   durationMs?: Count;
 }
 
+/**
+ * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
+ * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
+ *
+ * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+ */
+export interface TriggerEvent {
+  type: "trigger";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  roomId: RoomAddress;
+  /** Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it. */
+  event: RoomEventName;
+  /** Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event. */
+  data?: unknown;
+  /** Additional data, which no schema checks. */
+  meta?: Record<string, unknown>;
+  clientEventId?: ClientEventId;
+}
+
 /** Request body for previewing triggers. */
 export interface TriggerPreview {
   triggers: AutomationTriggers;
   /** Number of times. */
   count?: number;
+}
+
+/** An event was committed to the log of a room. */
+export interface Triggered {
+  type: "triggered";
+  /** The `ref` of the message that this event answers. Absent if that message had none, and in announcements. */
+  ref?: Ref;
+  roomId: RoomAddress;
+  /** Sequence number of the event in the log of the room. */
+  seq: Seq;
+  /** Epoch of the room's log. */
+  epoch: Epoch;
+  /** Time of the event. */
+  ts: UnixMillis;
+  /** True if the `clientEventId` was used before. No new event was sent; `seq` names the earlier one. */
+  duplicate: boolean;
 }
 
 /** The agent ended the turn. */

@@ -108,6 +108,8 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "skill.changed": "changed the skill",
   "skill.deleted": "deleted the skill",
   "project.deleted": "deleted the project",
+  "room.changed": "changed the room",
+  "room.deleted": "deleted the room",
   "device.changed": "changed the device",
   "device.deleted": "deleted the device",
   "configuration.changed": "changed the entry",

@@ -33,6 +33,11 @@ from .types import (
     QuestionAnswered,
     QuestionRequested,
     QueueUpdated,
+    RoomDeleted,
+    RoomEvent,
+    RoomJoined,
+    RoomPresence,
+    RoomSynced,
     SandboxInit,
     SandboxProvisioning,
     SandboxRemoved,
@@ -62,6 +67,7 @@ from .types import (
     ToolCallUpdate,
     ToolError,
     ToolResult,
+    Triggered,
     TurnComplete,
     TurnError,
     TurnQueued,
@@ -101,6 +107,10 @@ MessageType: TypeAlias = Literal[
     "withdraw_turn",
     "set_mode",
     "set_option",
+    "join_room",
+    "leave_room",
+    "subscribe_room",
+    "trigger",
 ]
 """The `type` of a message."""
 
@@ -170,6 +180,12 @@ EventType: TypeAlias = Literal[
     "automation_run",
     "inbox_item",
     "inbox_changed",
+    "room_joined",
+    "triggered",
+    "room_event",
+    "room_synced",
+    "room_presence",
+    "room_deleted",
 ]
 """The `type` of an event."""
 
@@ -279,6 +295,12 @@ ServerEvent: TypeAlias = Union[
     AutomationRun,
     InboxItem,
     InboxChanged,
+    RoomJoined,
+    Triggered,
+    RoomEvent,
+    RoomSynced,
+    RoomPresence,
+    RoomDeleted,
 ]
 """Any event sent by the gateway."""
 
@@ -330,6 +352,9 @@ READS: Mapping[str, tuple[str, frozenset[str]] | None] = {
     "manage_members": ("action", frozenset({"list"})),
     "watch_sessions": None,
     "unwatch_sessions": None,
+    "join_room": None,
+    "leave_room": None,
+    "subscribe_room": None,
 }
 """Messages without side effects, which can be sent again if their reply was lost. If that depends on a member of the
 message, lists its name and the values for which it holds.

@@ -47,6 +47,12 @@
 - `GATEWAY_RESTARTED`: The gateway restarted while the turn was running.
 - `INSUFFICIENT_CREDITS`: The tenant's balance does not cover the turn. A running turn ends with it when it cannot reserve the credits that it needs.
 - `BUDGET_EXCEEDED`: The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month.
+- `ROOM_NOT_FOUND`: The room does not exist in the caller's tenant, or is private and the caller is not invited.
+- `ROOM_EXISTS`: The tenant has a room with this ID already.
+- `ROOM_FULL`: The room holds `maxSize` other people.
+- `JOIN_DENIED`: The caller may not join or read the room. Only its owner reads an inbox.
+- `EVENT_NOT_ALLOWED`: The room does not define an event with this name.
+- `VALIDATION_FAILED`: The data of the event does not match the schema that the room defines for it.
 - `MEMBER_NOT_FOUND`: The user is not a member of the tenant.
 - `LAST_OWNER`: The tenant must keep at least one owner.
 - `TENANT_SUSPENDED`: An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed.
@@ -124,6 +130,12 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "GATEWAY_RESTARTED": ErrorCodeFacts(503, -32033, True, False),
     "INSUFFICIENT_CREDITS": ErrorCodeFacts(402, -32040, False, False),
     "BUDGET_EXCEEDED": ErrorCodeFacts(402, -32048, False, False),
+    "ROOM_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
+    "ROOM_EXISTS": ErrorCodeFacts(409, -32042, False, False),
+    "ROOM_FULL": ErrorCodeFacts(409, -32025, True, False),
+    "JOIN_DENIED": ErrorCodeFacts(403, -32003, False, False),
+    "EVENT_NOT_ALLOWED": ErrorCodeFacts(400, -32602, False, False),
+    "VALIDATION_FAILED": ErrorCodeFacts(400, -32602, False, False),
     "MEMBER_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
     "LAST_OWNER": ErrorCodeFacts(409, -32041, False, False),
     "TENANT_SUSPENDED": ErrorCodeFacts(503, -32060, False, False),
@@ -170,11 +182,11 @@ BY_RPC_CODE: Mapping[int, str] = {
     -32033: "GATEWAY_RESTARTED",
     -32040: "INSUFFICIENT_CREDITS",
     -32048: "BUDGET_EXCEEDED",
+    -32042: "ROOM_EXISTS",
     -32041: "LAST_OWNER",
     -32060: "TENANT_SUSPENDED",
     -32061: "TENANT_ARCHIVED",
     -32004: "NOT_FOUND",
-    -32042: "CONFLICT",
     -32045: "PRECONDITION_FAILED",
     -32046: "INTEGRATION_NOT_CONNECTED",
     -32047: "INTEGRATION_REFUSED",

@@ -24,6 +24,7 @@ from .types import (
     AgentType,
     Attachment,
     Authenticated,
+    ClientEventId,
     ClientTurnId,
     Count,
     Cursor,
@@ -44,6 +45,10 @@ from .types import (
     RequestId,
     Role,
     RoleName,
+    RoomAddress,
+    RoomEventName,
+    RoomJoined,
+    RoomSubscriptions,
     SessionArchived,
     SessionCreated,
     SessionDeleted,
@@ -53,6 +58,7 @@ from .types import (
     SessionUnarchived,
     SessionUpdated,
     StateSnapshot,
+    Triggered,
     TurnId,
     UserId,
     WorkspacePath,
@@ -848,5 +854,122 @@ class GatewayMethods(ABC):
                 "optionId": option_id,
                 "value": value,
             },
+        )
+        return reply
+
+    async def join_room(
+        self,
+        *,
+        room_id: RoomAddress,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+        events: Optional[RoomSubscriptions] = None,
+    ) -> RoomJoined:
+        """Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
+        subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+
+        Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
+        `JOIN_DENIED` for the inbox of another member.
+
+        Requires `room:read`. The reply is `room_joined`.
+
+        Arguments:
+
+        - after_seq: Sequence number of the last event that the client has received. Without it, only new events follow.
+        - epoch: Epoch of the log that `afterSeq` refers to.
+        - events: Names of the events to receive; the room's `defaultSubscriptions` by default.
+        """
+        reply: RoomJoined = await self.request(
+            "join_room",
+            gathered(
+                {
+                    "roomId": room_id,
+                },
+                {
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                    "events": events,
+                },
+            ),
+        )
+        return reply
+
+    async def leave_room(
+        self,
+        *,
+        room_id: RoomAddress,
+    ) -> Ack:
+        """Leaves a room. Has no effect if the connection has not joined it.
+
+        Requires `room:read`. The reply is `ack`.
+        """
+        reply: Ack = await self.request(
+            "leave_room",
+            {
+                "roomId": room_id,
+            },
+        )
+        return reply
+
+    async def subscribe_room(
+        self,
+        *,
+        room_id: RoomAddress,
+        events: RoomSubscriptions,
+    ) -> Ack:
+        """Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.
+
+        Requires `room:read`. The reply is `ack`.
+
+        Arguments:
+
+        - events: Names of the events to receive from now on.
+        """
+        reply: Ack = await self.request(
+            "subscribe_room",
+            {
+                "roomId": room_id,
+                "events": events,
+            },
+        )
+        return reply
+
+    async def trigger(
+        self,
+        *,
+        room_id: RoomAddress,
+        event: RoomEventName,
+        data: Union[Any, Unset] = UNSET,
+        meta: Optional[Mapping[str, Any]] = None,
+        client_event_id: Optional[ClientEventId] = None,
+    ) -> Triggered:
+        """Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
+        receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
+
+        These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+
+        Requires `room:write`. The reply is `triggered`.
+
+        Arguments:
+
+        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.
+        - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
+        - meta: Additional data, which no schema checks.
+        """
+        reply: Triggered = await self.request(
+            "trigger",
+            gathered(
+                {
+                    "roomId": room_id,
+                    "event": event,
+                },
+                {
+                    "meta": meta,
+                    "clientEventId": client_event_id,
+                },
+                {
+                    "data": data,
+                },
+            ),
         )
         return reply

@@ -195,6 +195,27 @@ API_KEYS: Final = 100
 AUTOMATIONS: Final = 1000
 """Maximum number of automations of a tenant. In automations."""
 
+ROOMS: Final = 10000
+"""Maximum number of rooms of a tenant, without predefined ones and inboxes. In rooms."""
+
+ROOMS_PER_HOUR: Final = 100
+"""Maximum number of rooms that a user can create within an hour. In rooms."""
+
+JOINED_ROOMS: Final = 1000
+"""Maximum number of rooms that a connection can join at the same time. In rooms."""
+
+TRIGGERS_PER_WINDOW: Final = 600
+"""Maximum number of events that a connection can send to rooms within `messageWindow`. In events."""
+
+ROOM_RETENTION: Final = 120000
+"""Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms."""
+
+ROOM_ABSENCE: Final = 10000
+"""Time for which people stay in a room after their last connection was lost. In ms."""
+
+ROOM_NAMED_PEOPLE: Final = 200
+"""Maximum number of people in a room whose IDs are sent to its clients. In people."""
+
 OWN_ROLES: Final = 100
 """Maximum number of roles of a tenant's own. In roles."""
 

@@ -56,6 +56,7 @@ from .types import (
     Budget,
     CatchUpPolicy,
     Checkout,
+    ClientEventId,
     ClientId,
     ClientTurnId,
     CompanyName,
@@ -164,6 +165,27 @@ from .types import (
     RoleDefinition,
     RoleDefinitionPage,
     RoleName,
+    Room,
+    RoomAddress,
+    RoomAgents,
+    RoomCapacity,
+    RoomDescription,
+    RoomEvent,
+    RoomEventDefinitions,
+    RoomEventFilter,
+    RoomEventName,
+    RoomEventPage,
+    RoomId,
+    RoomJoinHistory,
+    RoomMembers,
+    RoomName,
+    RoomPage,
+    RoomParticipant,
+    RoomParticipantPage,
+    RoomSubscriptions,
+    RoomSummary,
+    RoomVisibility,
+    SentRoomEvent,
     Session,
     SessionActivity,
     SessionId,
@@ -3046,6 +3068,509 @@ class ProjectsOperations:
             ),
         )
         await self._requester.request(request)
+
+
+class RoomsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RoomPage:
+        """Lists the rooms that the caller may see, sorted by ID.
+
+        `GET /api/v1/rooms`. Requires `room:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RoomPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[RoomSummary]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def create(
+        self,
+        *,
+        id: RoomId,
+        name: RoomName,
+        idempotency_key: Optional[str] = None,
+        description: Optional[RoomDescription] = None,
+        max_size: Optional[RoomCapacity] = None,
+        visibility: Optional[RoomVisibility] = None,
+        members: Optional[RoomMembers] = None,
+        default_subscriptions: Optional[RoomSubscriptions] = None,
+        sync_history_on_join: Optional[RoomJoinHistory] = None,
+        events: Optional[RoomEventDefinitions] = None,
+        agents: Optional[RoomAgents] = None,
+    ) -> Versioned[Room]:
+        """Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
+        `roomsPerHour` rooms in the last hour.
+
+        `POST /api/v1/rooms`. Requires `room:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - max_size: Maximum number of people; unlimited by default.
+        - visibility: Audience of the room; `public` by default.
+        - members: Users who are invited, if the room is private.
+        - default_subscriptions: Events that clients receive unless they choose others; all by default.
+        - sync_history_on_join: Number of stored events that clients receive when they join; none by default.
+        - events: Events that the room accepts; any by default, without storing them.
+        - agents: Agents that take part; none by default.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/rooms",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            body=gathered(
+                {
+                    "id": id,
+                    "name": name,
+                },
+                {
+                    "description": description,
+                    "maxSize": max_size,
+                    "visibility": visibility,
+                    "members": members,
+                    "defaultSubscriptions": default_subscriptions,
+                    "syncHistoryOnJoin": sync_history_on_join,
+                    "events": events,
+                    "agents": agents,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read(
+        self,
+        *,
+        room_id: RoomId,
+    ) -> Versioned[Room]:
+        """Returns the definition of a room.
+
+        `GET /api/v1/rooms/{roomId}`. Requires `room:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}",
+            path_parameters={
+                "roomId": room_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def update(
+        self,
+        *,
+        room_id: RoomId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[RoomName] = None,
+        description: Union[Optional[RoomDescription], Unset] = UNSET,
+        max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
+        visibility: Optional[RoomVisibility] = None,
+        members: Optional[RoomMembers] = None,
+        default_subscriptions: Optional[RoomSubscriptions] = None,
+        sync_history_on_join: Optional[RoomJoinHistory] = None,
+        events: Optional[RoomEventDefinitions] = None,
+        agents: Optional[RoomAgents] = None,
+    ) -> Versioned[Room]:
+        """Updates a room. Omitted fields stay unchanged. Requires `room:manage` for a room of another user; fails with `FORBIDDEN` for a predefined one.
+
+        `PATCH /api/v1/rooms/{roomId}`. Requires `room:create`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - description: New description; null to remove it.
+        - max_size: New maximum number of people; null for no limit. People who are in the room stay.
+        - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
+        - members: Users who are invited, if the room is private.
+        - default_subscriptions: Events that clients receive who join from now on, unless they choose others.
+        - events: Events that the room accepts from now on.
+        - agents: Agents that take part from now on.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/rooms/{roomId}",
+            path_parameters={
+                "roomId": room_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "visibility": visibility,
+                    "members": members,
+                    "defaultSubscriptions": default_subscriptions,
+                    "syncHistoryOnJoin": sync_history_on_join,
+                    "events": events,
+                    "agents": agents,
+                },
+                {
+                    "description": description,
+                    "maxSize": max_size,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def delete(
+        self,
+        *,
+        room_id: RoomId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
+        `FORBIDDEN` for a predefined one.
+
+        `DELETE /api/v1/rooms/{roomId}`. Requires `room:create`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/rooms/{roomId}",
+            path_parameters={
+                "roomId": room_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+        )
+        await self._requester.request(request)
+
+    async def invite(
+        self,
+        *,
+        room_id: RoomId,
+        user_id: UserId,
+    ) -> Versioned[Room]:
+        """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
+        inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
+        is full.
+
+        `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/rooms/{roomId}/members/{userId}",
+            path_parameters={
+                "roomId": room_id,
+                "userId": user_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def uninvite(
+        self,
+        *,
+        room_id: RoomId,
+        user_id: UserId,
+    ) -> None:
+        """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
+        invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
+
+        `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/rooms/{roomId}/members/{userId}",
+            path_parameters={
+                "roomId": room_id,
+                "userId": user_id,
+            },
+        )
+        await self._requester.request(request)
+
+    async def participants(
+        self,
+        *,
+        room_id: RoomId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RoomParticipantPage:
+        """Lists the people who are in a room, sorted by ID.
+
+        `GET /api/v1/rooms/{roomId}/participants`. Requires `room:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/participants",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RoomParticipantPage = answer.body
+        return body
+
+    def participants_all(
+        self,
+        *,
+        room_id: RoomId,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[RoomParticipant]:
+        """Iterates over all items of `participants` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/participants",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def events(
+        self,
+        *,
+        room_id: RoomAddress,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        event: Optional[Sequence[RoomEventFilter]] = None,
+        order: Optional[Literal["oldest", "newest"]] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+    ) -> RoomEventPage:
+        """Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
+        `roomRetention`.
+
+        With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
+
+        - first `room_joined`,
+        - then the events after `Last-Event-ID` or `afterSeq`, each as `room_event` with its `seq` as `id`; without either, this part is empty,
+        - then `room_synced`, followed by live events and `room_presence`,
+        - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
+
+        `GET /api/v1/rooms/{roomId}/events`. Requires `room:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - event: Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`.
+        - order: Order of the events in pages.
+        - after_seq: Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
+        - epoch: Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "event": event,
+                    "order": order,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RoomEventPage = answer.body
+        return body
+
+    def events_all(
+        self,
+        *,
+        room_id: RoomAddress,
+        limit: Optional[int] = None,
+        event: Optional[Sequence[RoomEventFilter]] = None,
+        order: Optional[Literal["oldest", "newest"]] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+    ) -> AsyncIterator[RoomEvent]:
+        """Iterates over all items of `events` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "event": event,
+                    "order": order,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    def events_stream(
+        self,
+        *,
+        room_id: RoomAddress,
+        event: Optional[Sequence[RoomEventFilter]] = None,
+        order: Optional[Literal["oldest", "newest"]] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+        last_event_id: Optional[Count] = None,
+    ) -> AsyncIterator[ServerSentEvent]:
+        """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "event": event,
+                    "order": order,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "last-event-id": last_event_id,
+                },
+            ),
+        )
+        return self._requester.events(request)
+
+    async def trigger(
+        self,
+        *,
+        room_id: RoomAddress,
+        event: RoomEventName,
+        idempotency_key: Optional[str] = None,
+        data: Union[Any, Unset] = UNSET,
+        meta: Optional[Mapping[str, Any]] = None,
+        client_event_id: Optional[ClientEventId] = None,
+    ) -> SentRoomEvent:
+        """Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed.
+
+        `POST /api/v1/rooms/{roomId}/events`. Requires `room:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.
+        - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
+        - meta: Additional data, which no schema checks.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            body=gathered(
+                {
+                    "event": event,
+                },
+                {
+                    "meta": meta,
+                    "clientEventId": client_event_id,
+                },
+                {
+                    "data": data,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SentRoomEvent = answer.body
+        return body
 
 
 class ApiKeysOperations:
@@ -6430,6 +6955,7 @@ class GatewayOperations:
         self.inbox = InboxOperations(requester)
         self.tenant_settings = TenantSettingsOperations(requester)
         self.projects = ProjectsOperations(requester)
+        self.rooms = RoomsOperations(requester)
         self.api_keys = ApiKeysOperations(requester)
         self.roles = RolesOperations(requester)
         self.jobs = JobsOperations(requester)

@@ -26,6 +26,10 @@
 - `file:read`: Read and download files.
 - `file:write`: Upload files.
 - `file:manage`: Delete files of other users.
+- `room:read`: List and join rooms, and read their events.
+- `room:write`: Send events to rooms, and direct messages.
+- `room:create`: Create rooms, and change and delete the caller's own.
+- `room:manage`: Enter all private rooms, and change and delete rooms of other users.
 - `credential:read`: Read the names of credentials, and what uses them.
 - `credential:manage`: Store, replace and delete credentials.
 - `integration:manage`: Set up and remove integrations.
@@ -75,6 +79,10 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "file:read",
             "file:write",
             "file:manage",
+            "room:read",
+            "room:write",
+            "room:create",
+            "room:manage",
             "credential:read",
             "credential:manage",
             "integration:manage",
@@ -107,6 +115,10 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "file:read",
             "file:write",
             "file:manage",
+            "room:read",
+            "room:write",
+            "room:create",
+            "room:manage",
             "credential:read",
             "credential:manage",
             "integration:manage",
@@ -133,6 +145,9 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "skill:write",
             "file:read",
             "file:write",
+            "room:read",
+            "room:write",
+            "room:create",
             "config:read",
             "config:write",
         },
@@ -152,6 +167,9 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "skill:write",
             "file:read",
             "file:write",
+            "room:read",
+            "room:write",
+            "room:create",
             "config:read",
             "config:write",
         },
@@ -163,6 +181,7 @@ PERMISSIONS_OF: Mapping[Role, frozenset[Permission]] = {
             "automation:read",
             "skill:read",
             "file:read",
+            "room:read",
             "config:read",
         },
     ),

@@ -97,6 +97,12 @@ ErrorCode: TypeAlias = Literal[
     "GATEWAY_RESTARTED",
     "INSUFFICIENT_CREDITS",
     "BUDGET_EXCEEDED",
+    "ROOM_NOT_FOUND",
+    "ROOM_EXISTS",
+    "ROOM_FULL",
+    "JOIN_DENIED",
+    "EVENT_NOT_ALLOWED",
+    "VALIDATION_FAILED",
     "MEMBER_NOT_FOUND",
     "LAST_OWNER",
     "TENANT_SUSPENDED",
@@ -837,6 +843,10 @@ Permission: TypeAlias = Literal[
     "file:read",
     "file:write",
     "file:manage",
+    "room:read",
+    "room:write",
+    "room:create",
+    "room:manage",
     "credential:read",
     "credential:manage",
     "integration:manage",
@@ -1539,6 +1549,9 @@ class Checkout(TypedDict):
     commit: NotRequired[str]
     """Hash of the latest commit. Absent if there is none."""
 
+
+ClientEventId: TypeAlias = str
+"""Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value."""
 
 ClientId: TypeAlias = str
 """ID by which an application is registered at an issuer."""
@@ -2701,6 +2714,11 @@ EntryTypePrefixes: TypeAlias = list[EntryTypePrefix]
 Epoch: TypeAlias = str
 """Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch."""
 
+RoomAddress: TypeAlias = str
+"""ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
+members send events of any name to it without joining. It stores the last 100.
+"""
+
 
 class Error(TypedDict):
     """A message was rejected without effect, or an error occurred on the connection."""
@@ -2715,6 +2733,8 @@ class Error(TypedDict):
     """The `type` of the rejected message."""
     sessionId: NotRequired[SessionId]
     """Session that the error concerns."""
+    roomId: NotRequired[RoomAddress]
+    """Room that the error concerns. Without `messageType`, its events cannot be read, and the connection has left it."""
     retryAfterMs: NotRequired[Count]
     """Time to wait before retrying, in milliseconds."""
     details: NotRequired[list[ErrorDetail]]
@@ -3449,6 +3469,33 @@ class JobRetry(TypedDict):
     """Type of the jobs."""
 
 
+RoomEventFilter: TypeAlias = str
+"""Name of an event in a room, or `*` for any."""
+
+RoomSubscriptions: TypeAlias = list[RoomEventFilter]
+"""Names of the events that a client receives; `*` for all."""
+
+
+class JoinRoom(TypedDict):
+    """Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
+    subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
+
+    Fails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with
+    `JOIN_DENIED` for the inbox of another member.
+    """
+
+    type: Literal["join_room"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    roomId: RoomAddress
+    afterSeq: NotRequired[Count]
+    """Sequence number of the last event that the client has received. Without it, only new events follow."""
+    epoch: NotRequired[Epoch]
+    """Epoch of the log that `afterSeq` refers to."""
+    events: NotRequired[RoomSubscriptions]
+    """Names of the events to receive; the room's `defaultSubscriptions` by default."""
+
+
 class JoinSession(TypedDict):
     """Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order
     and each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a
@@ -3534,6 +3581,15 @@ class KeyRotation(TypedDict):
     """Number of secrets that keep an earlier key, because it is missing."""
     examples: list[UnreadableSecret]
     """Up to 100 of the unreadable secrets."""
+
+
+class LeaveRoom(TypedDict):
+    """Leaves a room. Has no effect if the connection has not joined it."""
+
+    type: Literal["leave_room"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    roomId: RoomAddress
 
 
 class LeaveSession(TypedDict):
@@ -3868,6 +3924,112 @@ class NewRole(TypedDict):
     """Purpose of the role."""
     permissions: list[Permission]
     """Permissions that the role grants. The caller must have all of them."""
+
+
+RoomId: TypeAlias = str
+"""ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed."""
+
+RoomName: TypeAlias = str
+"""Display name of a room."""
+
+RoomDescription: TypeAlias = str
+"""Text that tells people what a room or an event is for."""
+
+RoomCapacity: TypeAlias = int
+"""Maximum number of people in a room at the same time. Each counts once, whatever the number of connections."""
+
+RoomVisibility: TypeAlias = Literal[
+    "public",
+    "private",
+]
+"""Audience of a room."""
+
+RoomMembers: TypeAlias = list[UserId]
+"""Users who are invited to a private room."""
+
+RoomJoinHistory: TypeAlias = int
+"""Number of stored events that clients receive when they join, of all names together; 0 for none."""
+
+
+class RoomHistory(TypedDict):
+    """Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume."""
+
+    enabled: bool
+    """Whether the room stores these events."""
+    limit: int
+    """Number of newest events that the room stores."""
+
+
+class RoomEventDefinition(TypedDict):
+    """An event that a room accepts."""
+
+    name: RoomEventFilter
+    """Name of the event, unique in the room; `*` for all names without a definition of their own."""
+    description: NotRequired[RoomDescription]
+    schema: NotRequired[dict[str, Any]]
+    """JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
+    `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.
+    """
+    history: NotRequired[RoomHistory]
+    """Storage of these events."""
+
+
+RoomEventDefinitions: TypeAlias = list[RoomEventDefinition]
+"""Events that a room accepts. An empty list rejects all."""
+
+RoomEventName: TypeAlias = str
+"""Name of an event in a room."""
+
+
+class RoomAgent(TypedDict):
+    """An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type."""
+
+    agentType: AgentType
+    """Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
+    events: list[RoomEventFilter]
+    """Names of the events that start a turn; `*` for all. Events of agents start none."""
+    answerEvent: RoomEventName
+    """Name of the event that contains an answer. The room has to accept it."""
+    instructions: NotRequired[str]
+    """Text that the agent receives before the first event."""
+
+
+RoomAgents: TypeAlias = list[RoomAgent]
+"""Agents that take part in a room. Changing them requires `session:create` and `session:write`."""
+
+
+class NewRoom(TypedDict):
+    """Request body for creating a room."""
+
+    id: RoomId
+    name: RoomName
+    description: NotRequired[RoomDescription]
+    maxSize: NotRequired[RoomCapacity]
+    """Maximum number of people; unlimited by default."""
+    visibility: NotRequired[RoomVisibility]
+    """Audience of the room; `public` by default."""
+    members: NotRequired[RoomMembers]
+    """Users who are invited, if the room is private."""
+    defaultSubscriptions: NotRequired[RoomSubscriptions]
+    """Events that clients receive unless they choose others; all by default."""
+    syncHistoryOnJoin: NotRequired[RoomJoinHistory]
+    """Number of stored events that clients receive when they join; none by default."""
+    events: NotRequired[RoomEventDefinitions]
+    """Events that the room accepts; any by default, without storing them."""
+    agents: NotRequired[RoomAgents]
+    """Agents that take part; none by default."""
+
+
+class NewRoomEvent(TypedDict):
+    """An event that a client sends to a room."""
+
+    event: RoomEventName
+    """Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it."""
+    data: NotRequired[Any]
+    """Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event."""
+    meta: NotRequired[dict[str, Any]]
+    """Additional data, which no schema checks."""
+    clientEventId: NotRequired[ClientEventId]
 
 
 class NewSession(TypedDict):
@@ -4290,6 +4452,193 @@ class RoleDefinitionPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+class Room(TypedDict):
+    """A room with its definition."""
+
+    id: RoomId
+    name: RoomName
+    description: NotRequired[RoomDescription]
+    maxSize: NotRequired[RoomCapacity]
+    """Maximum number of people. Absent if there is no limit."""
+    visibility: RoomVisibility
+    """Audience of the room."""
+    members: RoomMembers
+    """Users who are invited, if the room is private."""
+    defaultSubscriptions: RoomSubscriptions
+    """Events that clients receive unless they choose others."""
+    syncHistoryOnJoin: RoomJoinHistory
+    events: RoomEventDefinitions
+    """Events that the room accepts."""
+    agents: RoomAgents
+    """Agents that take part."""
+    agentsSetBy: NotRequired[UserId]
+    """User who has changed `agents` last, and for whom they work. Absent if nobody has."""
+    predefined: bool
+    """Whether the room comes from `ROOMS_FILE`. Clients cannot change or delete such a room."""
+    createdBy: NotRequired[UserId]
+    """User who created the room. Absent for a predefined one."""
+    createdAt: NotRequired[Instant]
+    """Creation time. Absent for a predefined room."""
+    updatedAt: NotRequired[Instant]
+    """Time of the last change. Absent for a predefined room."""
+
+
+class RoomDeleted(TypedDict):
+    """A room was deleted, or the caller may not see it any longer. The connection has left it."""
+
+    type: Literal["room_deleted"]
+    roomId: RoomAddress
+
+
+RoomEvent = TypedDict(
+    "RoomEvent",
+    {
+        "type": Literal["room_event"],
+        "roomId": RoomAddress,
+        "seq": Seq,
+        "ts": UnixMillis,
+        "event": RoomEventName,
+        "from": UserId,
+        "data": Any,
+        "meta": NotRequired[dict[str, Any]],
+        "clientEventId": NotRequired[ClientEventId],
+    },
+)
+"""An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order."""
+
+
+class RoomEventPage(TypedDict):
+    """A page of the events of a room."""
+
+    items: list[RoomEvent]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+    lastSeq: Count
+    """Sequence number of the last event of the room; 0 if there is none."""
+    epoch: Epoch
+    """Epoch of the room's log."""
+
+
+class RoomSummary(TypedDict):
+    """A room or an inbox with the number of people in it."""
+
+    id: RoomAddress
+    name: RoomName
+    description: NotRequired[RoomDescription]
+    size: Count
+    """Number of people in the room."""
+    maxSize: NotRequired[RoomCapacity]
+    """Maximum number of people. Absent if there is no limit."""
+    visibility: RoomVisibility
+    """Audience of the room."""
+    eventNames: list[RoomEventFilter]
+    """Names of the events that the room accepts; `*` for any."""
+    predefined: bool
+    """Whether clients cannot change or delete it: true for a room of `ROOMS_FILE`, and for an inbox."""
+    createdBy: NotRequired[UserId]
+    """User who created the room. Absent for a predefined one."""
+
+
+class RoomParticipant(TypedDict):
+    """A person in a room, counted once whatever the number of connections."""
+
+    userId: UserId
+
+
+class RoomJoined(TypedDict):
+    """The connection has joined a room."""
+
+    type: Literal["room_joined"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    roomId: RoomAddress
+    room: RoomSummary
+    """The room at the time of joining."""
+    epoch: Epoch
+    """Epoch of the room's log. A room that is deleted and created again, or restored from a backup, has another one."""
+    lastSeq: Count
+    """Sequence number of the last event of the room; 0 if there is none."""
+    resume: Literal["live", "continued", "reset"]
+    """Events that follow.
+    - `live`: only new events, because no `afterSeq` was given.
+    - `continued`: the events after `afterSeq`.
+    - `reset`: all events that the room still stores, because the cursor does not belong to this log, or an event after it was removed
+    that the client subscribes to. The client MUST discard the events that it has stored.
+    """
+    events: RoomSubscriptions
+    """Names of the events that the connection receives."""
+    participants: list[RoomParticipant]
+    """People in the room, including the caller; at most `roomNamedPeople`. `room.size` is their full number."""
+    history: NotRequired[list[RoomEvent]]
+    """Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`."""
+
+
+class RoomPage(TypedDict):
+    """A page of rooms, sorted by ID."""
+
+    items: list[RoomSummary]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class RoomParticipantPage(TypedDict):
+    """A page of the people in a room, sorted by ID."""
+
+    items: list[RoomParticipant]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+    size: Count
+    """Number of people in the room."""
+
+
+class RoomPatch(TypedDict):
+    """Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole."""
+
+    name: NotRequired[RoomName]
+    description: NotRequired[Optional[RoomDescription]]
+    """New description; null to remove it."""
+    maxSize: NotRequired[Optional[RoomCapacity]]
+    """New maximum number of people; null for no limit. People who are in the room stay."""
+    visibility: NotRequired[RoomVisibility]
+    """New audience. People who may not see the room any longer receive `room_deleted`."""
+    members: NotRequired[RoomMembers]
+    """Users who are invited, if the room is private."""
+    defaultSubscriptions: NotRequired[RoomSubscriptions]
+    """Events that clients receive who join from now on, unless they choose others."""
+    syncHistoryOnJoin: NotRequired[RoomJoinHistory]
+    events: NotRequired[RoomEventDefinitions]
+    """Events that the room accepts from now on."""
+    agents: NotRequired[RoomAgents]
+    """Agents that take part from now on."""
+
+
+class RoomPresence(TypedDict):
+    """People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
+    leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+    """
+
+    type: Literal["room_presence"]
+    roomId: RoomAddress
+    size: Count
+    """Number of people in the room."""
+    joined: NotRequired[list[RoomParticipant]]
+    """People who have entered. Absent if the room holds more than `roomNamedPeople`."""
+    left: NotRequired[list[RoomParticipant]]
+    """People who have left. Absent if the room holds more than `roomNamedPeople`."""
+
+
+class RoomSynced(TypedDict):
+    """All events that the client has missed in a room were sent. Later ones are live."""
+
+    type: Literal["room_synced"]
+    roomId: RoomAddress
+    seq: Count
+    """The client has everything up to this sequence number. Pass it, or that of a later event, as `afterSeq` to resume."""
+
+
 class RunTurn(TypedDict):
     """Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the
     turn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`
@@ -4319,6 +4668,19 @@ class RunTurn(TypedDict):
     """
     attachments: NotRequired[list[Attachment]]
     """Files to send with the prompt."""
+
+
+class SentRoomEvent(TypedDict):
+    """Position of an event that was sent to a room."""
+
+    seq: Seq
+    """Sequence number of the event in the log of the room."""
+    epoch: Epoch
+    """Epoch of the room's log."""
+    ts: UnixMillis
+    """Time of the event."""
+    duplicate: bool
+    """True if the `clientEventId` was used before. No new event was sent; `seq` names the earlier one."""
 
 
 class ServerInfo(TypedDict):
@@ -4663,12 +5025,60 @@ class StopTurn(TypedDict):
     sessionId: SessionId
 
 
+class SubscribeRoom(TypedDict):
+    """Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room."""
+
+    type: Literal["subscribe_room"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    roomId: RoomAddress
+    events: RoomSubscriptions
+    """Names of the events to receive from now on."""
+
+
+class TriggerEvent(TypedDict):
+    """Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
+    receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
+
+    These messages count towards `triggersPerWindow` instead of `messagesPerWindow`.
+    """
+
+    type: Literal["trigger"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    roomId: RoomAddress
+    event: RoomEventName
+    """Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it."""
+    data: NotRequired[Any]
+    """Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event."""
+    meta: NotRequired[dict[str, Any]]
+    """Additional data, which no schema checks."""
+    clientEventId: NotRequired[ClientEventId]
+
+
 class TriggerPreview(TypedDict):
     """Request body for previewing triggers."""
 
     triggers: AutomationTriggers
     count: NotRequired[int]
     """Number of times."""
+
+
+class Triggered(TypedDict):
+    """An event was committed to the log of a room."""
+
+    type: Literal["triggered"]
+    ref: NotRequired[Ref]
+    """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
+    roomId: RoomAddress
+    seq: Seq
+    """Sequence number of the event in the log of the room."""
+    epoch: Epoch
+    """Epoch of the room's log."""
+    ts: UnixMillis
+    """Time of the event."""
+    duplicate: bool
+    """True if the `clientEventId` was used before. No new event was sent; `seq` names the earlier one."""
 
 
 class TurnQueue(TypedDict):

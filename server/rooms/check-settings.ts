@@ -1,0 +1,37 @@
+import type { ErrorDetail } from "../../generated/gateway/types.ts";
+import { ANY_EVENT } from "../../rooms/src/core/definitions.ts";
+import { RoomError } from "../../rooms/src/core/room-error.ts";
+import { jsonSchema } from "../../rooms/src/json-schema.ts";
+import { eventsOf, type RoomSettings } from "./room-resource.ts";
+
+/** Returns the violations of rules that the schema of a room's settings does not express. Pure. */
+export function settingsProblems(settings: RoomSettings): ErrorDetail[] {
+  return [...eventProblems(settings), ...agentProblems(settings)];
+}
+
+function* eventProblems(settings: RoomSettings): Generator<ErrorDetail> {
+  const names = new Set<string>();
+  for (const [index, { name, schema }] of eventsOf(settings).entries()) {
+    if (names.has(name)) yield { path: `/events/${index}/name`, message: "must be unique in the room" };
+    names.add(name);
+    try {
+      if (schema !== undefined) jsonSchema(schema);
+    } catch (error) {
+      if (!(error instanceof RoomError)) throw error;
+      yield { path: `/events/${index}/schema`, message: error.message.replace(/^The schema |\.$/g, "") };
+    }
+  }
+}
+
+function* agentProblems(settings: RoomSettings): Generator<ErrorDetail> {
+  const names = new Set(eventsOf(settings).map(({ name }) => name));
+  const accepts = (name: string) => name === ANY_EVENT || names.has(name) || names.has(ANY_EVENT);
+  const message = "must be an event that the room accepts";
+  const types = new Set<string>();
+  for (const [index, { agentType, events, answerEvent }] of (settings.agents ?? []).entries()) {
+    if (types.has(agentType)) yield { path: `/agents/${index}/agentType`, message: "must be unique in the room" };
+    types.add(agentType);
+    for (const [at, name] of events.entries()) if (!accepts(name)) yield { path: `/agents/${index}/events/${at}`, message };
+    if (!accepts(answerEvent)) yield { path: `/agents/${index}/answerEvent`, message };
+  }
+}

@@ -1,0 +1,138 @@
+import { LIMITS } from "../../generated/gateway/limits.ts";
+import type { EventLog } from "../../log/event-log.ts";
+import { SECTION } from "../../log/journal-format.ts";
+import { Log } from "../../log/log.ts";
+import type { LogBroadcaster } from "../../log/log-broadcaster.ts";
+import type { EventSource } from "../../log/replay.ts";
+import { textFrames } from "../../log/text-frame.ts";
+import { ANY_EVENT } from "../../rooms/src/core/definitions.ts";
+import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../rooms/src/core/storage.ts";
+import type { TenantGate } from "../platform/tenant-gate.ts";
+import type { DatabaseName } from "../storage/database-pool.ts";
+import type { Statement } from "../storage/requests.ts";
+import type { RoomSelection, SelectedEvents } from "../storage/room-database.ts";
+import type { Storage } from "../storage/storage.ts";
+
+export interface RoomLogsOptions {
+  readonly storage: Storage;
+  readonly eventLog: EventLog;
+  /** Publishes the commits of all rooms. */
+  readonly broadcaster: LogBroadcaster;
+  readonly gate: Pick<TenantGate, "check">;
+  /** Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** A log in the database. */
+export interface StoredLog {
+  readonly logId: string;
+  readonly roomId: string;
+  /** 1 if it has events that retention has not examined. */
+  readonly isUnpruned: number;
+  /** Time since which it has no room, in Unix milliseconds; null if it has one. */
+  readonly orphanedAt: number | null;
+}
+
+const LOG = "(SELECT number FROM logs WHERE id = ?)";
+
+/** Logs of the rooms of a tenant. Events are committed to the journal of the storage, and applied to the tenant's `rooms.db`. */
+export class RoomLogs implements RoomStorage {
+  readonly broadcaster: LogBroadcaster;
+  readonly #options: RoomLogsOptions;
+  readonly #tenantId: string;
+  readonly #database: DatabaseName;
+  readonly events: EventSource = {
+    applyJournal: () => this.#apply(),
+    events: async (request) => {
+      const { texts, stoppedAt } = await this.#read(request);
+      return { frames: textFrames(texts), count: texts.length, lastSeq: stoppedAt ?? request.untilSeq };
+    },
+  };
+
+  constructor(tenantId: string, options: RoomLogsOptions) {
+    this.broadcaster = options.broadcaster;
+    this.#options = options;
+    this.#tenantId = tenantId;
+    this.#database = { kind: "rooms", tenantId };
+  }
+
+  async open(logId: string, roomId: string): Promise<OpenedLog> {
+    const { eventLog, now } = this.#options;
+    const { lastSeq, ...state } = await this.#storage.openRoomLog(this.#tenantId, { logId, roomId, since: now() - LIMITS.roomRetention });
+    return { ...state, log: new Log(eventLog, SECTION.roomEvents, this.#tenantId, logId, lastSeq) };
+  }
+
+  /** Reads committed events. */
+  async select(selection: RoomSelection): Promise<SelectedEvents> {
+    await this.#apply();
+    return this.#read(selection);
+  }
+
+  async history({ logId, event, except = [], untilSeq, start, end }: HistorySelection): Promise<string[]> {
+    const names = event === undefined ? { except } : { names: [event] };
+    const range = { afterSeq: 0, untilSeq, skip: start, maxCount: end - start, maxBytes: LIMITS.eventsPageBytes };
+    return (await this.select({ logId, ...names, ...range, isNewestFirst: true })).texts;
+  }
+
+  async prune({ logId, before, limits, otherwise }: Pruning): Promise<RemovedEvents> {
+    await this.#apply();
+    const others = { condition: "name NOT IN (SELECT value FROM json_each(?))", value: JSON.stringify(Object.keys(limits)) };
+    const examined = `UPDATE logs SET pruned_seq = coalesce(
+      (SELECT min(seq) - 1 FROM events WHERE log = number AND seq > pruned_seq AND ts >= ?), last_seq) WHERE id = ?`;
+    await this.#storage.transact(this.#database, [
+      { sql: examined, params: [before, logId] },
+      ...Object.entries(limits).flatMap(([name, limit]) => removal(logId, name, { condition: "name = ?", value: name }, limit, before)),
+      ...removal(logId, ANY_EVENT, others, otherwise, before),
+    ]);
+    const sql = `SELECT name, seq FROM removed WHERE log = ${LOG}`;
+    const removed = await this.#storage.query<{ name: string; seq: number }>(this.#database, sql, [logId]);
+    return Object.fromEntries(removed.map(({ name, seq }) => [name, seq]));
+  }
+
+  async delete(logId: string): Promise<void> {
+    const statements = [`DELETE FROM events WHERE log = ${LOG}`, `DELETE FROM removed WHERE log = ${LOG}`, "DELETE FROM logs WHERE id = ?"];
+    await this.#storage.transact(
+      this.#database,
+      statements.map((sql) => ({ sql, params: [logId] })),
+    );
+  }
+
+  /** Lists all logs. */
+  async list(): Promise<StoredLog[]> {
+    await this.#apply();
+    const sql = "SELECT id AS logId, room_id AS roomId, pruned_seq < last_seq AS isUnpruned, orphaned_at AS orphanedAt FROM logs";
+    return this.#storage.query<StoredLog>(this.#database, sql, []);
+  }
+
+  /** Records since when a log has no room. @param time Unix milliseconds; null if it has one again */
+  async markOrphaned(logId: string, time: number | null): Promise<void> {
+    await this.#storage.transact(this.#database, [{ sql: "UPDATE logs SET orphaned_at = ? WHERE id = ?", params: [time, logId] }]);
+  }
+
+  /** @throws GatewayError if the tenant is closed: its database must not be opened again */
+  get #storage(): Storage {
+    this.#options.gate.check(this.#tenantId);
+    return this.#options.storage;
+  }
+
+  async #apply(): Promise<void> {
+    await this.#storage.applyRoomEvents(this.#tenantId);
+  }
+
+  async #read(selection: RoomSelection): Promise<SelectedEvents> {
+    return this.#storage.roomEvents(this.#tenantId, selection);
+  }
+}
+
+/** Returns the statements that remove the old events of a group beyond its newest `limit`, and record the newest of them. */
+function removal(logId: string, group: string, names: { condition: string; value: string }, limit: number, before: number): Statement[] {
+  const ofGroup = `log = ${LOG} AND ${names.condition}`;
+  const where = `${ofGroup} AND ts < ? AND seq <= (SELECT seq FROM events WHERE ${ofGroup} ORDER BY seq DESC LIMIT 1 OFFSET ?)`;
+  const params = [logId, names.value, before, logId, names.value, limit];
+  const record = `INSERT INTO removed SELECT log, ?, max(seq) FROM events WHERE ${where} GROUP BY log
+    ON CONFLICT (log, name) DO UPDATE SET seq = max(seq, excluded.seq)`;
+  return [
+    { sql: record, params: [group, ...params] },
+    { sql: `DELETE FROM events WHERE ${where}`, params },
+  ];
+}

@@ -1,0 +1,44 @@
+import type { Permission } from "../../generated/gateway/types.ts";
+import type { RoomUser } from "../../rooms/src/core/client.ts";
+import type { RoomAction } from "../../rooms/src/core/rooms.ts";
+import type { AccessEnd, Authenticated, OpenAccess } from "../people/access/open-access.ts";
+import type { Membership } from "../request/membership.ts";
+
+/** Begins the IDs of people who name themselves in dev mode. */
+export const GUEST = "guest-";
+
+/** A user of the gateway's rooms. */
+export interface MemberUser extends RoomUser {
+  readonly auth: Membership;
+}
+
+export function userOf(membership: Membership): MemberUser {
+  return { id: membership.userId, auth: membership };
+}
+
+export function membershipOf(user: RoomUser): Membership {
+  return (user as MemberUser).auth;
+}
+
+/** Whether a user has the permission for an action. */
+export function permits(user: RoomUser, action: RoomAction): boolean {
+  return membershipOf(user).may(`room:${action}`);
+}
+
+/**
+ * Ties a client of rooms to the access of its caller. It ends with the token, key or membership, and when the caller loses a permission by
+ * which it may have entered a room.
+ *
+ * @returns a function that releases it
+ */
+export function holdRoomAccess(access: OpenAccess, caller: Authenticated, accessEnded: (end: AccessEnd) => void): () => void {
+  const needs: Permission[] = caller.membership.may("room:manage") ? ["room:read", "room:manage"] : ["room:read"];
+  const holders = needs.map((permission) => {
+    const holder = { accessEnded };
+    access.hold(holder, caller, permission);
+    return holder;
+  });
+  return () => {
+    for (const holder of holders) access.release(holder);
+  };
+}

@@ -1,0 +1,391 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** Display name of a room. */
+@minLength(1)
+@maxLength(200)
+scalar RoomName extends string;
+
+/** Text that tells people what a room or an event is for. */
+@maxLength(2000)
+scalar RoomDescription extends string;
+
+/** Maximum number of people in a room at the same time. Each counts once, whatever the number of connections. */
+@minValue(1)
+@maxValue(1000000)
+scalar RoomCapacity extends safeint;
+
+/** Number of stored events that clients receive when they join, of all names together; 0 for none. */
+@minValue(0)
+@maxValue(1000)
+scalar RoomJoinHistory extends safeint;
+
+/** Audience of a room. */
+enum RoomVisibility {
+  /** All members of the tenant who have `room:read`. */
+  public,
+
+  /** Its creator, its `members`, and those who have `room:manage`. For all others, requests fail as if it did not exist. */
+  private,
+}
+
+/** Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume. */
+model RoomHistory {
+  /** Whether the room stores these events. */
+  enabled: boolean;
+
+  /** Number of newest events that the room stores. */
+  @minValue(1)
+  @maxValue(100000)
+  limit: safeint;
+}
+
+/** An event that a room accepts. */
+model RoomEventDefinition {
+  /** Name of the event, unique in the room; `*` for all names without a definition of their own. */
+  name: RoomEventFilter;
+
+  description?: RoomDescription;
+
+  /**
+   * JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
+   * `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.
+   */
+  @maxJsonBytes(16384)
+  schema?: Record<unknown>;
+
+  /** Storage of these events. */
+  history?: RoomHistory;
+}
+
+/** Events that a room accepts. An empty list rejects all. */
+@maxItems(50)
+model RoomEventDefinitions is RoomEventDefinition[];
+
+/** An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type. */
+model RoomAgent {
+  /** Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
+  agentType: AgentType;
+
+  /** Names of the events that start a turn; `*` for all. Events of agents start none. */
+  @minItems(1)
+  @maxItems(20)
+  events: RoomEventFilter[];
+
+  /** Name of the event that contains an answer. The room has to accept it. */
+  answerEvent: RoomEventName;
+
+  /** Text that the agent receives before the first event. */
+  @maxLength(10000)
+  instructions?: string;
+}
+
+/** Agents that take part in a room. Changing them requires `session:create` and `session:write`. */
+@maxItems(5)
+model RoomAgents is RoomAgent[];
+
+/** Users who are invited to a private room. */
+@maxItems(1000)
+model RoomMembers is UserId[];
+
+/** Fields of a room that its creator chooses. */
+model RoomSettings {
+  name: RoomName;
+  description?: RoomDescription;
+
+  /** Maximum number of people; unlimited by default. */
+  maxSize?: RoomCapacity;
+
+  /** Audience of the room; `public` by default. */
+  visibility?: RoomVisibility;
+
+  /** Users who are invited, if the room is private. */
+  members?: RoomMembers;
+
+  /** Events that clients receive unless they choose others; all by default. */
+  defaultSubscriptions?: RoomSubscriptions;
+
+  /** Number of stored events that clients receive when they join; none by default. */
+  syncHistoryOnJoin?: RoomJoinHistory;
+
+  /** Events that the room accepts; any by default, without storing them. */
+  events?: RoomEventDefinitions;
+
+  /** Agents that take part; none by default. */
+  agents?: RoomAgents;
+}
+
+/** Request body for creating a room. */
+model NewRoom {
+  id: RoomId;
+  ...RoomSettings;
+}
+
+/** Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole. */
+model RoomPatch {
+  name?: RoomName;
+
+  /** New description; null to remove it. */
+  description?: RoomDescription | null;
+
+  /** New maximum number of people; null for no limit. People who are in the room stay. */
+  maxSize?: RoomCapacity | null;
+
+  /** New audience. People who may not see the room any longer receive `room_deleted`. */
+  visibility?: RoomVisibility;
+
+  /** Users who are invited, if the room is private. */
+  members?: RoomMembers;
+
+  /** Events that clients receive who join from now on, unless they choose others. */
+  defaultSubscriptions?: RoomSubscriptions;
+
+  syncHistoryOnJoin?: RoomJoinHistory;
+
+  /** Events that the room accepts from now on. */
+  events?: RoomEventDefinitions;
+
+  /** Agents that take part from now on. */
+  agents?: RoomAgents;
+}
+
+/** A room with its definition. */
+model Room {
+  id: RoomId;
+  name: RoomName;
+  description?: RoomDescription;
+
+  /** Maximum number of people. Absent if there is no limit. */
+  maxSize?: RoomCapacity;
+
+  /** Audience of the room. */
+  visibility: RoomVisibility;
+
+  /** Users who are invited, if the room is private. */
+  members: RoomMembers;
+
+  /** Events that clients receive unless they choose others. */
+  defaultSubscriptions: RoomSubscriptions;
+
+  syncHistoryOnJoin: RoomJoinHistory;
+
+  /** Events that the room accepts. */
+  events: RoomEventDefinitions;
+
+  /** Agents that take part. */
+  agents: RoomAgents;
+
+  /** User who has changed `agents` last, and for whom they work. Absent if nobody has. */
+  agentsSetBy?: UserId;
+
+  /** Whether the room comes from `ROOMS_FILE`. Clients cannot change or delete such a room. */
+  predefined: boolean;
+
+  /** User who created the room. Absent for a predefined one. */
+  createdBy?: UserId;
+
+  /** Creation time. Absent for a predefined room. */
+  createdAt?: Instant;
+
+  /** Time of the last change. Absent for a predefined room. */
+  updatedAt?: Instant;
+}
+
+/** A room or an inbox with the number of people in it. */
+model RoomSummary {
+  id: RoomAddress;
+  name: RoomName;
+  description?: RoomDescription;
+
+  /** Number of people in the room. */
+  size: Count;
+
+  /** Maximum number of people. Absent if there is no limit. */
+  maxSize?: RoomCapacity;
+
+  /** Audience of the room. */
+  visibility: RoomVisibility;
+
+  /** Names of the events that the room accepts; `*` for any. */
+  eventNames: RoomEventFilter[];
+
+  /** Whether clients cannot change or delete it: true for a room of `ROOMS_FILE`, and for an inbox. */
+  predefined: boolean;
+
+  /** User who created the room. Absent for a predefined one. */
+  createdBy?: UserId;
+}
+
+/** A page of rooms, sorted by ID. */
+model RoomPage is Page<RoomSummary>;
+
+/** A page of the people in a room, sorted by ID. */
+model RoomParticipantPage {
+  ...Page<RoomParticipant>;
+
+  /** Number of people in the room. */
+  size: Count;
+}
+
+/** A page of the events of a room. */
+model RoomEventPage {
+  ...Page<RoomEvent>;
+
+  /** Sequence number of the last event of the room; 0 if there is none. */
+  lastSeq: Count;
+
+  /** Epoch of the room's log. */
+  epoch: Epoch;
+}
+
+/** A room of `ROOMS_FILE`. */
+model PredefinedRoom {
+  ...RoomSettings;
+
+  /** Tenants that have the room; all by default. Each has its own events and people. */
+  tenants?: TenantId[];
+}
+
+/** Content of the file named by `ROOMS_FILE`: predefined rooms by their ID. */
+@published
+model RoomsFile is Record<PredefinedRoom>;
+
+/** Entries about the definitions of rooms. Their subject is `rooms/{id}`. The events of a room are in its own log. */
+model RoomEntries {
+  /** A room was created or changed, or a user was invited to it or removed from it. */
+  `room.changed`: ConfigurationData;
+
+  /** A room was deleted. */
+  `room.deleted`: ConfigurationData;
+}
+
+/**
+ * Rooms carry the realtime events of people's own applications. Clients join them on `/ws`, by Socket.IO at `/socket.io`, or with a stream of
+ * server-sent events. Definitions are configuration: a change applies at once, also to connected clients.
+ */
+@route("/api/v1/rooms")
+@tag("Rooms")
+interface Rooms {
+  /** Lists the rooms that the caller may see, sorted by ID. */
+  @get
+  @permission(Permission.roomRead)
+  @raises(ErrorCode.CONFIG_UNAVAILABLE)
+  list(...PageRequest): RoomPage | Problem;
+
+  /**
+   * Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
+   * `roomsPerHour` rooms in the last hour.
+   */
+  @post
+  @permission(Permission.roomCreate)
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_EXISTS, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT,
+    ErrorCode.CONFIG_UNAVAILABLE
+  )
+  create(...IdempotentRequest, @body body: NewRoom): Created<Room> | Problem;
+
+  /** Returns the definition of a room. */
+  @get
+  @route("/{roomId}")
+  @permission(Permission.roomRead)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
+  read(@path roomId: RoomId): Versioned<Room> | NotModified | Problem;
+
+  /** Updates a room. Omitted fields stay unchanged. Requires `room:manage` for a room of another user; fails with `FORBIDDEN` for a predefined one. */
+  @patch(#{ implicitOptionality: false })
+  @route("/{roomId}")
+  @permission(Permission.roomCreate)
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.AGENT_NOT_FOUND, ErrorCode.VERSION_CONFLICT,
+    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
+  )
+  update(@path roomId: RoomId, ...VersionedRequest, @body body: RoomPatch): Versioned<Room> | Problem;
+
+  /**
+   * Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
+   * `FORBIDDEN` for a predefined one.
+   */
+  @delete
+  @route("/{roomId}")
+  @permission(Permission.roomCreate)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
+  delete(@path roomId: RoomId, ...VersionedRequest): Deleted | Problem;
+
+  /**
+   * Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
+   * inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
+   * is full.
+   */
+  @put
+  @route("/{roomId}/members/{userId}")
+  @permission(Permission.roomCreate)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
+  invite(@path roomId: RoomId, @path userId: UserId): Versioned<Room> | Problem;
+
+  /**
+   * Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
+   * invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
+   */
+  @delete
+  @route("/{roomId}/members/{userId}")
+  @permission(Permission.roomRead)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
+  uninvite(@path roomId: RoomId, @path userId: UserId): Deleted | Problem;
+
+  /** Lists the people who are in a room, sorted by ID. */
+  @get
+  @route("/{roomId}/participants")
+  @permission(Permission.roomRead)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
+  participants(@path roomId: RoomId, ...PageRequest): RoomParticipantPage | Problem;
+
+  /**
+   * Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
+   * `roomRetention`.
+   *
+   * With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
+   *
+   * - first `room_joined`,
+   * - then the events after `Last-Event-ID` or `afterSeq`, each as `room_event` with its `seq` as `id`; without either, this part is empty,
+   * - then `room_synced`, followed by live events and `room_presence`,
+   * - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
+   */
+  @get
+  @route("/{roomId}/events")
+  @permission(Permission.roomRead)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.ROOM_FULL, ErrorCode.JOIN_DENIED, ErrorCode.CONFIG_UNAVAILABLE)
+  events(
+    @path roomId: RoomAddress,
+    ...PageRequest,
+
+    /** Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`. */
+    @query(#{ explode: true }) event?: RoomEventFilter[],
+
+    /** Order of the events in pages. */
+    @query order?: "oldest" | "newest" = "oldest",
+
+    /** Return only events after this sequence number. Ignored if `Last-Event-ID` is given. */
+    @query afterSeq?: Count,
+
+    /** Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned. */
+    @query epoch?: Epoch,
+
+    /** Sequence number of the last event that the client has received. An empty value is ignored. */
+    @header("Last-Event-ID") lastEventId?: Count,
+  ): RoomEventPage | Stream<"text/event-stream"> | Problem;
+
+  /** Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed. */
+  @post
+  @route("/{roomId}/events")
+  @permission(Permission.roomWrite)
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.EVENT_NOT_ALLOWED, ErrorCode.VALIDATION_FAILED,
+    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
+  )
+  trigger(@path roomId: RoomAddress, ...IdempotentRequest, @body body: NewRoomEvent): {
+    @body body: SentRoomEvent;
+  } | Problem;
+}
