@@ -91,6 +91,7 @@ import "./requirements/journal.tsp";
 import "./requirements/automations.tsp";
 import "./requirements/jobs.tsp";
 import "./requirements/webhooks.tsp";
+import "./requirements/rooms.tsp";
 import "./requirements/notifications.tsp";
 
 using TypeSpec.Http;

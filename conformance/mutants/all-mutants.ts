@@ -16,6 +16,7 @@ import { NOTIFICATION_MUTANTS } from "./notification-mutants.ts";
 import { OUTLIVING_MUTANTS } from "./outliving-mutants.ts";
 import { OUTPUT_MUTANTS } from "./output-mutants.ts";
 import { REST_MUTANTS } from "./rest-mutants.ts";
+import { ROOM_MUTANTS } from "./room-mutants.ts";
 import { SESSION_MUTANTS } from "./session-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
 import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
@@ -37,6 +38,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...JOB_MUTANTS,
   ...JOURNAL_MUTANTS,
   ...WEBHOOK_MUTANTS,
+  ...ROOM_MUTANTS,
   ...NOTIFICATION_MUTANTS,
   ...AUTOMATION_MUTANTS,
   ...REST_MUTANTS,

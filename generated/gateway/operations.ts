@@ -134,7 +134,6 @@ import type {
   RoleName,
   Room,
   RoomAddress,
-  RoomEventFilter,
   RoomEventPage,
   RoomId,
   RoomPage,
@@ -988,8 +987,11 @@ export interface RoomsEventsInput {
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   cursor?: Cursor;
-  /** Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`. */
-  event?: RoomEventFilter[];
+  /**
+   * Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
+   * `defaultSubscriptions`.
+   */
+  event?: string;
   /** Order of the events in pages. */
   order: "oldest" | "newest";
   /** Return only events after this sequence number. Ignored if `Last-Event-ID` is given. */

@@ -51,6 +51,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
     { name: "http", holds: "the parts of HTTP that every endpoint shares", uses: ["pipeline"] },
     { name: "websocket", holds: "connections to /ws", uses: ["http", "pipeline"] },
     { name: "acp", holds: "the Agent Client Protocol at /acp", uses: ["http", "pipeline", "websocket"] },
+    { name: "socket-io", holds: "connections to /socket.io", uses: ["http", "pipeline", "websocket"] },
     { name: "api", holds: "the HTTP server: REST, documents, the welcome page", uses: ["acp", "http", "pipeline"] },
   ],
   [{ name: "app", holds: "the process, and how its parts are put together" }],

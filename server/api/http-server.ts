@@ -5,6 +5,7 @@ import fastifyHelmet from "@fastify/helmet";
 import Fastify, { type FastifyError, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { ROUTES, type RouteRow } from "../../generated/gateway/routes.ts";
+import { isSocketIoPath } from "../../rooms/src/socket-io/path.ts";
 import type { AcpHttpBinding } from "../acp/transport/http-binding.ts";
 import { addAcp } from "../acp/transport/http-routes.ts";
 import type { CorsPolicy } from "../http/cors.ts";
@@ -59,6 +60,8 @@ export interface HttpServerOptions {
   log: Logger;
   tracing: Tracing;
   onUpgrade: (request: IncomingMessage, socket: Socket, head: Buffer) => void;
+  /** Handles a request of a Socket.IO client that polls. */
+  onSocketIo: (request: IncomingMessage, response: ServerResponse) => void;
   onOutcome: (outcome: RequestOutcome) => void;
 }
 
@@ -96,7 +99,12 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
         request.url = proxies.localUrl(request.url ?? "/");
         if (request.url.startsWith(UPLOADS_PATH)) response.setHeaders(TUS_HEADERS);
-        if (!cors.apply(request, response)) handle(request, response);
+        const isSocketIo = isSocketIoPath(request.url);
+        // Clients of Socket.IO often set `withCredentials`. No cookie authenticates them.
+        if (isSocketIo) response.setHeader("access-control-allow-credentials", "true");
+        if (cors.apply(request, response)) return;
+        if (isSocketIo && handle === handler) options.onSocketIo(request, response);
+        else handle(request, response);
       };
       return server
         .on("request", arrive(handler))

@@ -1,5 +1,6 @@
 import type { Operations } from "../../generated/gateway/operations.ts";
 import { SOCKETS } from "../../generated/gateway/sockets.ts";
+import { isSocketIoPath } from "../../rooms/src/socket-io/path.ts";
 import { AcpHttpBinding } from "../acp/transport/http-binding.ts";
 import { AcpOnDemand } from "../acp/transport/on-demand.ts";
 import { AcpWebSocketBinding } from "../acp/transport/websocket-binding.ts";
@@ -16,6 +17,7 @@ import { Lifecycle } from "../pipeline/lifecycle.ts";
 import { MessagePipeline } from "../pipeline/message-pipeline.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { SKILL_FORM } from "../skills/uploaded-skill.ts";
+import { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { receiveForm } from "../uploads/form-receiver.ts";
 import { Admission } from "../websocket/admission.ts";
 import { Heartbeat } from "../websocket/heartbeat.ts";
@@ -91,6 +93,7 @@ export function createTransports(
     now,
     onConnections: (count) => metrics.connections.set(count),
   });
+  const socketIo = new SocketIoEndpoint({ guard, rooms: services.rooms, access, gate: core.gate, lifecycle, denials, devMode, log });
   const idempotency = new Idempotency(storage, now, observer.warn);
   const http = createHttpServer({
     server: listener.server,
@@ -121,8 +124,10 @@ export function createTransports(
       const path = pathOf(request);
       if (path === SOCKETS.acp) void acpSockets.upgrade(request, socket, head);
       else if (path === SOCKETS.ws) void sockets.upgrade(request, socket, head);
+      else if (isSocketIoPath(request.url)) void socketIo.upgrade(request, socket, head);
       else refuseUnknownPath(request, socket);
     },
+    onSocketIo: (request, response) => void socketIo.request(request, response),
     onOutcome: observer.request,
   });
   return {
@@ -139,7 +144,7 @@ export function createTransports(
       listener.stopAccepting();
     },
     async closeConnections() {
-      await Promise.all([sockets.closeAll(), streams.closeAll(), acp.closeAll(), acpRequests.closeAll()]);
+      await Promise.all([sockets.closeAll(), streams.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()]);
     },
     async close() {
       listener.destroyConnections();

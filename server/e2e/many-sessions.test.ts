@@ -13,7 +13,9 @@ test("200 sessions at once each get their own turn, whole and in order, and nobo
       expect(end).toMatchObject({ type: "turn_complete", finalText: text, sessionId });
       const events = client.eventsOf(sessionId);
       expect(events.map(({ seq }) => seq)).toEqual(events.map((_event, place) => place + 1));
-      expect(client.heard.every((event) => !("seq" in event && "ts" in event && "sessionId" in event) || event.sessionId === sessionId)).toBe(true);
+      expect(
+        client.heard.every((event) => !("seq" in event && "ts" in event && "sessionId" in event) || event.sessionId === sessionId),
+      ).toBe(true);
       return sessionId;
     }),
   );

@@ -29,7 +29,7 @@ export class RoomChanges {
   /** @param incarnation the same for a repeated request */
   async create({ id, ...settings }: NewRoom, incarnation: string): Promise<RecordedDefinition> {
     const { rooms, tenantId } = this.#tenant;
-    if (!isRoomId(id)) throw invalidField("/body/id", 'must not be "." or ".."');
+    if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
     const record = this.#checked({ name: settings.name, incarnation }, settings);
     try {
       return definitionOf(await rooms.create(toDefinition(tenantId, id, record, 0), userOf(this.#caller)));
@@ -111,7 +111,7 @@ export class RoomChanges {
   /** Returns a record with new settings. @throws GatewayError INVALID_MESSAGE, FORBIDDEN, AGENT_NOT_FOUND */
   #checked(before: RoomRecord, fields: RoomSettings): RoomRecord {
     const settings = settingsOf(fields);
-    const details = settingsProblems(settings).map(({ path, message }) => ({ path: `/body${path}`, message }));
+    const details = settingsProblems(settings);
     if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
     const { incarnation, createdBy, createdAt, agentsSetBy } = before;
     const record = { ...settings, ...omitUndefined({ incarnation, createdBy, createdAt, agentsSetBy }) };

@@ -15,7 +15,11 @@ export async function withGatewayErrors<Result>(run: () => Promise<Result>, room
     return await run();
   } catch (error) {
     if (!(error instanceof RoomError)) throw error;
-    throw new GatewayError(codeOf(error.code), truncate(error.message, LIMITS.errorMessageLength), omitUndefined({ roomId, retryAfterMs: error.retryAfterMs }));
+    throw new GatewayError(
+      codeOf(error.code),
+      truncate(error.message, LIMITS.errorMessageLength),
+      omitUndefined({ roomId, retryAfterMs: error.retryAfterMs }),
+    );
   }
 }
 

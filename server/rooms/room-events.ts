@@ -8,7 +8,8 @@ import type { RoomLogs } from "./room-logs.ts";
 
 /** Reads a page of the events of a room. */
 export async function readEventPage(logs: RoomLogs, { channel }: Room, request: RoomsEventsInput): Promise<RoomEventPage> {
-  const { limit, cursor, event = [], order, afterSeq, lastEventId } = request;
+  const { limit, cursor, event = ANY_EVENT, order, afterSeq, lastEventId } = request;
+  const names = event.split(",");
   const [position] = cursor === undefined ? [] : decodeCursor<[number]>(cursor, ["number"]);
   const { log, epoch } = await channel.open();
   const lastSeq = log.committedSeq;
@@ -18,7 +19,7 @@ export async function readEventPage(logs: RoomLogs, { channel }: Room, request: 
     logId: log.id,
     afterSeq: isNewestFirst ? from : (position ?? from),
     untilSeq: isNewestFirst && position !== undefined ? Math.min(position - 1, lastSeq) : lastSeq,
-    ...(event.length === 0 || event.includes(ANY_EVENT) ? {} : { names: event }),
+    ...(names.includes(ANY_EVENT) ? {} : { names }),
     isNewestFirst,
     maxCount: limit,
     maxBytes: LIMITS.eventsPageBytes,

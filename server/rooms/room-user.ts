@@ -3,6 +3,7 @@ import type { RoomUser } from "../../rooms/src/core/client.ts";
 import type { RoomAction } from "../../rooms/src/core/rooms.ts";
 import type { AccessEnd, Authenticated, OpenAccess } from "../people/access/open-access.ts";
 import type { Membership } from "../request/membership.ts";
+import type { Origin } from "../storage/journal-entry.ts";
 
 /** Begins the IDs of people who name themselves in dev mode. */
 export const GUEST = "guest-";
@@ -10,19 +11,17 @@ export const GUEST = "guest-";
 /** A user of the gateway's rooms. */
 export interface MemberUser extends RoomUser {
   readonly auth: Membership;
+  /** Caller for the journal, if requests do not pass the pipeline of REST. */
+  readonly origin?: Origin;
 }
 
 export function userOf(membership: Membership): MemberUser {
   return { id: membership.userId, auth: membership };
 }
 
-export function membershipOf(user: RoomUser): Membership {
-  return (user as MemberUser).auth;
-}
-
 /** Whether a user has the permission for an action. */
 export function permits(user: RoomUser, action: RoomAction): boolean {
-  return membershipOf(user).may(`room:${action}`);
+  return (user as MemberUser).auth.may(`room:${action}`);
 }
 
 /**

@@ -42,10 +42,17 @@ test("a room is created, changed live and deleted by those who may, and the jour
   await gateway.create(CAROL, room);
   expect(await joinRoom(carol, "game", { afterSeq: 1, epoch })).toMatchObject({ resume: "reset", lastSeq: 0 });
   const entries = async () => {
-    const { items } = (await (await gateway.request("GET", "/api/v1/journal?type=room.", { token: OWNER })).json()) as { items: JournalEntry[] };
+    const { items } = (await (await gateway.request("GET", "/api/v1/journal?type=room.", { token: OWNER })).json()) as {
+      items: JournalEntry[];
+    };
     return items.map(({ type, subject, actor }) => `${type} ${subject} ${actor}`).sort();
   };
-  const expected = ["changed rooms/game user:bob", "changed rooms/game user:bob", "changed rooms/game user:carol", "deleted rooms/game user:ada"];
+  const expected = [
+    "changed rooms/game user:bob",
+    "changed rooms/game user:bob",
+    "changed rooms/game user:carol",
+    "deleted rooms/game user:ada",
+  ];
   await expect.poll(entries).toEqual(expected.map((entry) => `room.${entry}`));
 });
 
@@ -116,7 +123,7 @@ test("events are read in pages in both orders, and as a stream that resumes", as
   };
   expect(await pages("")).toEqual([[1, 2], [3, 4], [5]]);
   expect(await pages("event=a")).toEqual([[1, 3], [5]]);
-  expect(await pages("event=b&event=c")).toEqual([[2, 4]]);
+  expect(await pages("event=b,c")).toEqual([[2, 4]]);
   expect(await pages("order=newest&afterSeq=2")).toEqual([[5, 4], [3]]);
   expect(await pages("afterSeq=4&epoch=another")).toEqual(await pages(""));
   const headers = { authorization: `Bearer ${VIEWER}`, "last-event-id": "1" };

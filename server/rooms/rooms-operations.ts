@@ -77,10 +77,10 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
   }
 
   events(request: rest.RoomsEventsInput, call: Call): Promise<rest.RoomsEventsResult> {
-    const { roomId, event: events, epoch, lastEventId, afterSeq } = request;
+    const { roomId, event, epoch, lastEventId, afterSeq } = request;
     return this.#in(call, async ({ rooms, logs }): Promise<rest.RoomsEventsResult> => {
       if (call.accepts(SSE_TYPE)) {
-        const join = { roomId, ...omitUndefined({ events, epoch, afterSeq: lastEventId ?? afterSeq }) };
+        const join = { roomId, ...omitUndefined({ events: event?.split(","), epoch, afterSeq: lastEventId ?? afterSeq }) };
         return { status: 200, contentType: SSE_TYPE, body: await streamRoom({ ...this.#options, rooms }, join, call) };
       }
       const user = userOf(call.membership);

@@ -157,7 +157,8 @@ test("events have a rate limit of their own, and those sent before a close arriv
 
 test("a connection that has entered a private room as an admin is closed when the role is lost", async () => {
   const gateway = await start();
-  const change = (role: string) => gateway.owner.request({ type: "manage_members", action: "set_role", userId: "carol", role }, "member_list");
+  const change = (role: string) =>
+    gateway.owner.request({ type: "manage_members", action: "set_role", userId: "carol", role }, "member_list");
   await change("admin");
   const carol = await gateway.connect(CAROL);
   await joinRoom(carol, "staff");

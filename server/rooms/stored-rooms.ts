@@ -13,10 +13,11 @@ import { roomsNamespace } from "../configuration/namespaces.ts";
 import type { TenantConfiguration } from "../configuration/tenant-configuration.ts";
 import { omitUndefined } from "../foundation/omit-undefined.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
+import { currentOrigin } from "../request/current-origin.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { toDefinition } from "./room-record.ts";
 import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
-import { membershipOf } from "./room-user.ts";
+import type { MemberUser } from "./room-user.ts";
 import { isRoomId, violationsOf } from "./rooms-file.ts";
 
 export interface StoredRoomsOptions {
@@ -76,7 +77,7 @@ export class StoredRooms implements DefinitionStore {
     await this.#inTurn(async (configuration) => {
       if (this.#known.size >= LIMITS.rooms) throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.rooms} rooms. Delete one first.`);
       try {
-        await this.#apply(id, await configuration.set(this.#namespace, id, record, { cas: 0, actor: actorFor(by) }));
+        await this.#apply(id, await writeAs(by, (actor) => configuration.set(this.#namespace, id, record, { cas: 0, actor })));
       } catch (error) {
         if (!isConflict(error)) throw error;
         await this.#read(configuration, id);
@@ -96,7 +97,7 @@ export class StoredRooms implements DefinitionStore {
       const changed = change(current);
       if (changed === null) return current;
       const record = { ...changed, updatedAt: this.#instant() };
-      await this.#apply(id, await configuration.set(this.#namespace, id, record, { cas: current.version, actor: actorFor(by) }));
+      await this.#apply(id, await writeAs(by, (actor) => configuration.set(this.#namespace, id, record, { cas: current.version, actor })));
       return this.#known.get(id)?.definition ?? current;
     });
   }
@@ -105,7 +106,7 @@ export class StoredRooms implements DefinitionStore {
   delete(id: string, by: RoomUser | null, check?: (current: RecordedDefinition) => void): Promise<void> {
     return this.#basedOn(id, async (configuration, current) => {
       check?.(current);
-      await configuration.delete(this.#namespace, id, { cas: current.version, actor: actorFor(by) });
+      await writeAs(by, (actor) => configuration.delete(this.#namespace, id, { cas: current.version, actor }));
       await this.#apply(id, null);
     });
   }
@@ -206,8 +207,11 @@ export class StoredRooms implements DefinitionStore {
   }
 }
 
-function actorFor(by: RoomUser | null): string {
-  return by === null ? "gateway" : actorOf(membershipOf(by));
+/** Runs a write so that the store and the journal name its originator. */
+function writeAs<Result>(by: RoomUser | null, write: (actor: string) => Promise<Result>): Promise<Result> {
+  if (by === null) return write("gateway");
+  const { auth, origin } = by as MemberUser;
+  return origin === undefined ? write(actorOf(auth)) : currentOrigin.run(origin, write, actorOf(auth));
 }
 
 /** Whether the store has rejected a write because the entry has changed. */

@@ -117,7 +117,9 @@ export class TestClient {
 
   /** The durable events of a session that were heard, in the order in which they came. */
   eventsOf(sessionId: string): DurableEvent[] {
-    return this.heard.filter((event): event is DurableEvent => "seq" in event && "ts" in event && "sessionId" in event && event.sessionId === sessionId);
+    return this.heard.filter(
+      (event): event is DurableEvent => "seq" in event && "ts" in event && "sessionId" in event && event.sessionId === sessionId,
+    );
   }
 
   /** Closes the connection, and waits until it is closed. */

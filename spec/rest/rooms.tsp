@@ -361,8 +361,15 @@ interface Rooms {
     @path roomId: RoomAddress,
     ...PageRequest,
 
-    /** Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`. */
-    @query(#{ explode: true }) event?: RoomEventFilter[],
+    /**
+     * Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
+     * `defaultSubscriptions`.
+     */
+    @query
+    @minLength(1)
+    @maxLength(1000)
+    @pattern("^[A-Za-z0-9._:/,*-]*$")
+    event?: string,
 
     /** Order of the events in pages. */
     @query order?: "oldest" | "newest" = "oldest",

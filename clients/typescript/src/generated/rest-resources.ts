@@ -145,7 +145,6 @@ import type {
   Room,
   RoomAddress,
   RoomEvent,
-  RoomEventFilter,
   RoomEventPage,
   RoomId,
   RoomPage,
@@ -849,8 +848,11 @@ export interface RoomsEventsParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
-  /** Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`. */
-  readonly event?: RoomEventFilter[];
+  /**
+   * Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
+   * `defaultSubscriptions`.
+   */
+  readonly event?: string;
   /** Order of the events in pages. */
   readonly order?: "oldest" | "newest";
   /** Return only events after this sequence number. Ignored if `Last-Event-ID` is given. */

@@ -172,7 +172,6 @@ from .types import (
     RoomDescription,
     RoomEvent,
     RoomEventDefinitions,
-    RoomEventFilter,
     RoomEventName,
     RoomEventPage,
     RoomId,
@@ -3407,7 +3406,7 @@ class RoomsOperations:
         room_id: RoomAddress,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
-        event: Optional[Sequence[RoomEventFilter]] = None,
+        event: Optional[str] = None,
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
@@ -3428,7 +3427,8 @@ class RoomsOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
-        - event: Return only events with these names. By default, pages have all events, and streams those of `defaultSubscriptions`.
+        - event: Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
+          `defaultSubscriptions`.
         - order: Order of the events in pages.
         - after_seq: Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
         - epoch: Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
@@ -3460,7 +3460,7 @@ class RoomsOperations:
         *,
         room_id: RoomAddress,
         limit: Optional[int] = None,
-        event: Optional[Sequence[RoomEventFilter]] = None,
+        event: Optional[str] = None,
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,
@@ -3489,7 +3489,7 @@ class RoomsOperations:
         self,
         *,
         room_id: RoomAddress,
-        event: Optional[Sequence[RoomEventFilter]] = None,
+        event: Optional[str] = None,
         order: Optional[Literal["oldest", "newest"]] = None,
         after_seq: Optional[Count] = None,
         epoch: Optional[Epoch] = None,

@@ -1,0 +1,52 @@
+import type { Mutant } from "./mutant.ts";
+import { changed, onClientFrame, onHttp, onServerFrame, withoutHeader } from "./tamper.ts";
+
+/** Creates a mutant that confirms events which it has to reject with an error code. */
+function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string): Mutant {
+  const sent = { type: "triggered", seq: 1, epoch: "one", ts: 1, duplicate: false };
+  return onServerFrame(about, (frame) =>
+    frame["messageType"] === "trigger" && frame["code"] === code
+      ? [changed(sent, { ref: frame["ref"], roomId: frame["roomId"] })]
+      : [frame],
+  );
+}
+
+/** Creates a mutant that changes the body with which rooms are created. */
+function creating(about: Pick<Mutant, "name" | "rule" | "about">, from: string, to: string): Mutant {
+  return onHttp(about, () => ({
+    request: (request) =>
+      request.path === "/api/v1/rooms" ? { ...request, body: Buffer.from(request.body.toString().replace(from, to)) } : request,
+  }));
+}
+
+/** Servers that violate the requirements for rooms. */
+export const ROOM_MUTANTS: readonly Mutant[] = [
+  onClientFrame({ name: "room-ignores-subscriptions", rule: "WS-ROOM-1", about: "Sends every event to everybody." }, (frame) => [
+    frame["type"] === "subscribe_room" ? changed(frame, { events: ["*"] }) : frame,
+  ]),
+  onClientFrame({ name: "room-repeats-an-event", rule: "WS-ROOM-2", about: "Replays from the event at the cursor." }, (frame) => [
+    frame["type"] === "join_room" && Number(frame["afterSeq"]) > 0 ? changed(frame, { afterSeq: Number(frame["afterSeq"]) - 1 }) : frame,
+  ]),
+  confirming({ name: "room-open-to-outsiders", rule: "WS-ROOM-3", about: "Takes events of those who have not joined." }, "FORBIDDEN"),
+  confirming({ name: "room-skips-schemas", rule: "WS-ROOM-4", about: "Takes any data." }, "VALIDATION_FAILED"),
+  onClientFrame({ name: "room-forgets-event-ids", rule: "WS-ROOM-5", about: "Delivers a repeated event again." }, (frame) => [
+    frame["type"] === "trigger" ? changed(frame, { clientEventId: undefined }) : frame,
+  ]),
+  creating({ name: "room-has-no-capacity", rule: "WS-ROOM-6", about: "Admits more people than maxSize." }, '"maxSize":2', '"maxSize":9'),
+  onServerFrame({ name: "room-reports-no-deletion", rule: "WS-ROOM-7", about: "Reports a deletion as an empty room." }, (frame) => [
+    frame["type"] === "room_deleted" ? changed(frame, { type: "room_synced", seq: 0 }) : frame,
+  ]),
+  onClientFrame({ name: "room-inbox-of-others", rule: "WS-ROOM-8", about: "Lets everybody join an inbox." }, (frame) => [
+    frame["type"] === "join_room" && frame["ref"] === "foreign" ? changed(frame, { roomId: "duel" }) : frame,
+  ]),
+  creating({ name: "room-always-public", rule: "REST-ROOM-1", about: "Shows private rooms to all members." }, '"private"', '"public"'),
+  onHttp({ name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "DELETE" && path.startsWith("/api/v1/rooms/") && answer.status === 403
+        ? { status: 204, headers: {}, body: "" }
+        : answer,
+  })),
+  onHttp({ name: "room-stream-starts-live", rule: "REST-ROOM-3", about: "Ignores Last-Event-ID." }, () => ({
+    request: (request) => (request.path.startsWith("/api/v1/rooms/") ? withoutHeader(request, "last-event-id") : request),
+  })),
+];

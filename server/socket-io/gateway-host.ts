@@ -1,0 +1,149 @@
+import { createHash } from "node:crypto";
+import type { IncomingMessage } from "node:http";
+import type { Socket } from "socket.io";
+import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
+import { LIMITS } from "../../generated/gateway/limits.ts";
+import type { Permission } from "../../generated/gateway/types.ts";
+import type { Rooms } from "../../rooms/src/core/rooms.ts";
+import type { Failure } from "../../rooms/src/protocol.ts";
+import { type Admission, type Connection, ConnectionRejected, SocketIoBinding } from "../../rooms/src/socket-io/binding.ts";
+import { omitUndefined } from "../foundation/omit-undefined.ts";
+import type { Denials } from "../journal/denials.ts";
+import type { Logger } from "../observability/logger.ts";
+import { ACCESS_ENDS, type AccessEnd, type Authenticated, type OpenAccess } from "../people/access/open-access.ts";
+import type { Lifecycle } from "../pipeline/lifecycle.ts";
+import { closedTenant, type TenantGate } from "../platform/tenant-gate.ts";
+import { requirePermission } from "../request/authorize.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import type { Membership } from "../request/membership.ts";
+import type { RoomDirectory } from "../rooms/room-directory.ts";
+import { GUEST, holdRoomAccess, type MemberUser } from "../rooms/room-user.ts";
+import type { Origin } from "../storage/journal-entry.ts";
+import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
+
+export interface GatewayHostOptions {
+  readonly guard: UpgradeGuard;
+  readonly rooms: RoomDirectory;
+  readonly access: OpenAccess;
+  readonly gate: Pick<TenantGate, "closedState">;
+  readonly lifecycle: Lifecycle;
+  /** Records requests that were rejected for lack of a permission. */
+  readonly denials: Pick<Denials, "add">;
+  readonly devMode: boolean;
+  readonly log: Logger;
+  /** Returns the IP address of the client that has opened a connection with a request. */
+  readonly addressOf: (request: IncomingMessage) => string;
+}
+
+/** Permissions of the requests that do more than read. */
+const PERMISSIONS: Readonly<Record<string, Permission>> = { trigger: "room:write", createRoom: "room:create", deleteRoom: "room:create" };
+
+/** Creates the Socket.IO server of the gateway's rooms. */
+export function bindRooms(options: GatewayHostOptions): SocketIoBinding {
+  return new SocketIoBinding({
+    authenticate: (socket) =>
+      admit(socket, options).catch((error: unknown) => {
+        const failure = describeError(error);
+        throw failure === undefined ? error : new ConnectionRejected(failure.code, failure.message);
+      }),
+    describeError,
+    onError: (error, where) => options.log.error({ error, where }, "request by Socket.IO failed"),
+    sendBufferBytes: LIMITS.sendBufferBytes,
+  });
+}
+
+/** @throws GatewayError */
+async function admit({ request, handshake: { auth } }: Socket, options: GatewayHostOptions): Promise<Admission> {
+  const { guard, lifecycle, devMode, addressOf } = options;
+  lifecycle.check();
+  const address = addressOf(request);
+  const token = textOf(auth["token"]);
+  const caller = await guard.authenticate(request, token?.replace(/^Bearer /i, "") ?? null, address);
+  if (caller === null) throw new GatewayError("UNAUTHENTICATED", "Pass an access token or an API key as auth.token.");
+  const { membership } = caller;
+  // A program may have a key that only sends direct messages.
+  if (!membership.may("room:write")) requirePermission(membership, "room:read");
+  const { rooms } = await options.rooms.of(membership.tenantId);
+  const claimed = devMode && membership.key === null ? (textOf(auth["userId"]) ?? token) : undefined;
+  return new AdmittedCaller(rooms, claimed === undefined ? membership.userId : guestId(claimed), caller, address, options);
+}
+
+/** A connection of an authenticated caller. It ends with their access. */
+class AdmittedCaller implements Admission, MemberUser {
+  readonly rooms: Rooms;
+  readonly id: string;
+  readonly #caller: Authenticated;
+  readonly #address: string;
+  readonly #options: GatewayHostOptions;
+  #clientId = "";
+  #release: (() => void) | undefined;
+
+  constructor(rooms: Rooms, id: string, caller: Authenticated, address: string, options: GatewayHostOptions) {
+    this.rooms = rooms;
+    this.id = id;
+    this.#caller = caller;
+    this.#address = address;
+    this.#options = options;
+  }
+
+  get user(): MemberUser {
+    return this;
+  }
+
+  get auth(): Membership {
+    return this.#caller.membership;
+  }
+
+  get origin(): Origin {
+    return { actor: this.auth.actor, address: this.#address, correlationId: this.#clientId };
+  }
+
+  onOpen(connection: Connection): void {
+    this.#clientId = connection.client.id;
+    this.#release = holdRoomAccess(this.#options.access, this.#caller, (end) => this.#end(connection, end));
+  }
+
+  onClose(): void {
+    this.#release?.();
+  }
+
+  onRequest(name: string): void {
+    const { lifecycle, denials } = this.#options;
+    const { membership } = this.#caller;
+    const permission = PERMISSIONS[name] ?? "room:read";
+    lifecycle.check();
+    if (membership.may(permission)) return;
+    denials.add({ membership, address: this.#address, correlationId: this.#clientId, action: `dialogue:${name}` });
+    requirePermission(membership, permission);
+  }
+
+  #end(connection: Connection, end: AccessEnd): void {
+    // The client reconnects, is authenticated again, and resumes the rooms that it may still enter.
+    if (end === ACCESS_ENDS.expired || end === ACCESS_ENDS.changed) {
+      connection.drop();
+      return;
+    }
+    const state = this.#options.gate.closedState(this.#caller.membership.tenantId);
+    const code = end.closeCode === CLOSE_CODES.NOT_AUTHENTICATED ? "UNAUTHENTICATED" : "FORBIDDEN";
+    connection.close(describeError(state === undefined ? new GatewayError(code, end.reason) : closedTenant(state)));
+  }
+}
+
+/** Converts an error of the gateway to what a client of Socket.IO receives. */
+function describeError(error: unknown): Failure | undefined {
+  if (!(error instanceof GatewayError)) return undefined;
+  const code = { FORBIDDEN: "PERMISSION_DENIED", INVALID_MESSAGE: "INVALID_REQUEST" }[error.code as string] ?? error.code;
+  return { code, message: error.message, ...omitUndefined({ retryAfterMs: error.data.retryAfterMs }) };
+}
+
+/**
+ * Returns the ID of somebody who names themselves in dev mode, where everybody is the same member. A chat needs several people, but nobody
+ * may choose their ID, and a token must not reach others.
+ */
+function guestId(claimed: string): string {
+  return `${GUEST}${createHash("sha256").update(claimed).digest("hex").slice(0, 12)}`;
+}
+
+function textOf(value: unknown): string | undefined {
+  return typeof value === "string" && value !== "" ? value : undefined;
+}

@@ -1,0 +1,44 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Rooms on `/ws`. */
+@requirements("gateway-v2")
+enum RoomRules {
+  /** An event of a room reaches every connection that subscribes to its name, including its sender, and no other. */
+  `WS-ROOM-1`,
+
+  /** `join_room` with `afterSeq` is followed by every later event, once and in order, and then by `room_synced`. */
+  `WS-ROOM-2`,
+
+  /** `trigger` fails with `FORBIDDEN` in a room that the connection has not joined. */
+  `WS-ROOM-3`,
+
+  /** An event that its room does not define fails with `EVENT_NOT_ALLOWED`, and one that violates its schema with `VALIDATION_FAILED`. */
+  `WS-ROOM-4`,
+
+  /** An event that is sent again with the same `clientEventId` is confirmed as a duplicate, and not delivered again. */
+  `WS-ROOM-5`,
+
+  /** `maxSize` counts people, not connections. Somebody beyond it is rejected with `ROOM_FULL`. */
+  `WS-ROOM-6`,
+
+  /** The connections in a room receive `room_deleted` when it is deleted. */
+  `WS-ROOM-7`,
+
+  /** Only its owner can join an inbox. */
+  `WS-ROOM-8`,
+}
+
+/** Rooms over REST. */
+@requirements("rest-v2")
+enum RestRoomRules {
+  /** For other tenants, and for members who are not invited to it, requests about a private room fail with `ROOM_NOT_FOUND`. */
+  `REST-ROOM-1`,
+
+  /** Only the creator of a room, and members with `room:manage`, can change or delete it. */
+  `REST-ROOM-2`,
+
+  /** A stream of the events of a room continues after `Last-Event-ID`. */
+  `REST-ROOM-3`,
+}
