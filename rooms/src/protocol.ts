@@ -1,5 +1,5 @@
+import type { Participant } from "./core/participant.ts";
 import type { RoomErrorCode } from "./core/room-error.ts";
-import type { Participant } from "./core/wire.ts";
 
 /* Messages of the Socket.IO protocol, which server and client share. Browsers load this file. */
 
@@ -37,7 +37,7 @@ export interface RoomInfo {
 /** Reason for which a request or connection has failed. */
 export interface Failure {
   /** Servers may add codes. */
-  readonly code: RoomErrorCode | "UNAUTHENTICATED" | "INSUFFICIENT_STORAGE" | "INTERNAL" | (string & {});
+  readonly code: RoomErrorCode | "UNAUTHENTICATED" | "INTERNAL" | (string & {});
   readonly message: string;
   /** Time after which the request may succeed, in ms. */
   readonly retryAfterMs?: number;

@@ -7,7 +7,7 @@ import { ANY_EVENT, checkEventName, type NewRoom } from "./definitions.ts";
 import type { Triggered } from "./event-intake.ts";
 import type { RoomEvent } from "./events.ts";
 import type { HistoryQuery } from "./history.ts";
-import { HISTORY_EVENTS, HISTORY_RATE, JOINED_ROOMS, SUBSCRIPTIONS, TRIGGER_RATE } from "./limits.ts";
+import { HISTORY_EVENTS, HISTORY_RATE, JOINED_ROOMS, SUBSCRIPTIONS, TRIGGER_RATE, UNNOTICED_MS } from "./limits.ts";
 import { Membership } from "./membership.ts";
 import { RateWindow } from "./rate-window.ts";
 import { type Room, roomNotFound } from "./room.ts";
@@ -64,6 +64,7 @@ export interface TriggerRequest {
 
 /** Rooms of a client whose connection was lost. */
 export interface SuspendedClient {
+  /** Rooms that the client may believe to be in: also those of whose end it was told when the connection may have been lost already. */
   readonly roomIds: readonly string[];
   readonly rooms: readonly SuspendedRoom[];
 }
@@ -84,6 +85,8 @@ export class Client {
   readonly #entering = new Map<string, { readonly room: SuspendedRoom; readonly end: Promise<void> }>();
   #triggers: RateWindow | null = null;
   #historyRequests: RateWindow | null = null;
+  /** Times at which the server has taken it out of rooms, oldest first. */
+  #removals: Map<string, number> | null = null;
   #isClosed = false;
 
   constructor(rooms: Rooms, transport: Transport, user: RoomUser) {
@@ -200,7 +203,7 @@ export class Client {
     }
     this.#rooms.disconnect(this);
     for (const roomId of this.#joined.keys()) this.remove(roomId, isLost);
-    return { roomIds: [...rooms.keys()], rooms: [...rooms.values()] };
+    return { roomIds: [...new Set([...this.#recentRemovals().keys(), ...rooms.keys()])], rooms: [...rooms.values()] };
   }
 
   /**
@@ -243,6 +246,22 @@ export class Client {
     const room = this.#rooms.get(roomId);
     room?.leave(this, isLost);
     return room;
+  }
+
+  /** Remembers that it was told that it is no longer in a room, which it may not have received. For the core and bindings. */
+  noteRemoval(roomId: string): void {
+    this.#removals = this.#recentRemovals();
+    this.#removals.delete(roomId);
+    this.#removals.set(roomId, performance.now());
+  }
+
+  #recentRemovals(): Map<string, number> {
+    const removals = this.#removals ?? new Map<string, number>();
+    for (const [roomId, at] of removals) {
+      if (performance.now() - at < UNNOTICED_MS) break;
+      removals.delete(roomId);
+    }
+    return removals;
   }
 
   /** Enters a room once earlier requests for the same room have ended. */

@@ -54,13 +54,18 @@ const DESCRIPTION_LENGTH = 2000;
  */
 export function newDefinition(room: NewRoom): RoomDefinition {
   if (!ROOM_ID.test(room.id)) throw invalid("id must consist of 1 to 64 lowercase letters, digits, and the characters '.', '_' and '-'.");
+  checkRoom(room);
+  return { ...room, events: room.events ?? [{ name: ANY_EVENT }] };
+}
+
+/** @throws RoomError INVALID_REQUEST if name, description or size are invalid */
+export function checkRoom(room: NewRoom): void {
   if (!isText(room.name, NAME_LENGTH) || room.name === "") throw invalid(`name must have 1 to ${NAME_LENGTH} characters.`);
   if (room.description !== undefined && !isText(room.description, DESCRIPTION_LENGTH)) {
     throw invalid(`description must have at most ${DESCRIPTION_LENGTH} characters.`);
   }
   const { maxSize } = room;
   if (maxSize !== undefined && !(Number.isSafeInteger(maxSize) && maxSize > 0)) throw invalid("maxSize must be a positive integer.");
-  return { ...room, events: room.events ?? [{ name: ANY_EVENT }] };
 }
 
 /** @throws RoomError INVALID_REQUEST if an event has no valid name */

@@ -6,7 +6,7 @@ import { OrderedTasks } from "./ordered-tasks.ts";
 import type { Room, RoomParts } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { IdentifiedEvent } from "./storage.ts";
-import { withTimeLimit } from "./time-limit.ts";
+import { andThen, withTimeLimit } from "./time-limit.ts";
 
 /** Result of sending an event. */
 export interface Triggered {
@@ -118,11 +118,6 @@ export class EventIntake {
     hooks.notify("afterEach", event, this.#room, this.#room.channel.audience.countOf(event.event));
     await evicted;
   }
-}
-
-/** Continues with a value at once, or when it is there. */
-function andThen<T, Next>(value: T | Promise<T>, next: (value: T) => Next | Promise<Next>): Next | Promise<Next> {
-  return value instanceof Promise ? value.then(next) : next(value);
 }
 
 /** Finds the event that has the same sender and ID. */

@@ -32,6 +32,8 @@ export const PRUNE_INTERVAL_MS = 10_000;
 /** Size of a room's new events from which the older half is removed early, in bytes. */
 export const PRUNE_BYTES = 64 * 1024 * 1024;
 
+/** Maximum time for which the loss of a connection stays unnoticed, in ms. */
+export const UNNOTICED_MS = 60_000;
 /** Time for which people stay in a room after their last connection was lost, in ms. */
 export const ABSENCE_MS = 10_000;
 /** Time for which changes of the people in a room are gathered, in ms. */

@@ -26,14 +26,28 @@ export class RateWindow {
    */
   admit(what: string): void {
     const { count, windowMs } = this.#limit;
+    const wait = this.count();
+    if (wait > 0) throw new RoomError("RATE_LIMITED", `Only ${count} ${what} are allowed in ${windowMs / 1000} seconds.`, wait);
+  }
+
+  /** Counts a request and returns 0, or returns the time until one is admitted, in ms. */
+  count(): number {
+    const { count, windowMs } = this.#limit;
     const now = performance.now();
     if (this.#times.length < count) {
       this.#times.push(now);
-      return;
+      return 0;
     }
-    const wait = Math.ceil((this.#times[this.#oldest] ?? 0) + windowMs - now);
-    if (wait > 0) throw new RoomError("RATE_LIMITED", `Only ${count} ${what} are allowed in ${windowMs / 1000} seconds.`, wait);
+    const wait = Math.ceil((this.#times[this.#oldest] ?? now) + windowMs - now);
+    if (wait > 0) return wait;
     this.#times[this.#oldest] = now;
     this.#oldest = (this.#oldest + 1) % count;
+    return 0;
+  }
+
+  /** Number of requests that would be admitted now. */
+  get remaining(): number {
+    const since = performance.now() - this.#limit.windowMs;
+    return this.#limit.count - this.#times.filter((time) => time > since).length;
   }
 }

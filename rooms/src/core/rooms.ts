@@ -101,6 +101,7 @@ export class Rooms {
     for (const client of known.clients) {
       if (this.#isVisible(client.user, known)) continue;
       notify({ type: "deleted", roomId: id }, [client.transport]);
+      client.noteRemoval(id);
       client.leave(id);
     }
     this.#tell({ type: "updated", room: known });
@@ -114,7 +115,10 @@ export class Rooms {
     if (room === undefined) return;
     this.#tell({ type: "deleted", room });
     room.announce({ type: "deleted", roomId });
-    for (const client of room.clients) client.remove(roomId, false);
+    for (const client of room.clients) {
+      client.noteRemoval(roomId);
+      client.remove(roomId, false);
+    }
     room.end();
     this.#rooms.delete(roomId);
     await this.#retention.forget(room);

@@ -1,8 +1,6 @@
-/** A person in a room. */
-export interface Participant {
-  readonly userId: string;
-  readonly name?: string;
-}
+import type { Participant } from "./participant.ts";
+
+export type { Participant };
 
 /** An event within a sequence of frames. Numbers are offsets. */
 export interface EventSpan {

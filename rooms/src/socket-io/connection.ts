@@ -135,7 +135,7 @@ export class Connection implements Transport {
   leave(roomId: string, { isRequested = false } = {}): void {
     if (!this.client.isIn(roomId)) return;
     if (isRequested) this.emitReply("dialogue:left", { roomId });
-    else this.socket.emit("dialogue:left", { roomId });
+    else this.#emitRemoval("dialogue:left", roomId);
     this.client.leave(roomId);
   }
 
@@ -214,7 +214,12 @@ export class Connection implements Transport {
   #emitLost(roomId: string): void {
     const room = this.rooms.get(roomId);
     const exists = room !== undefined && this.rooms.sees(this.client.user, room);
-    this.socket.emit(exists ? "dialogue:left" : "dialogue:roomDeleted", { roomId });
+    this.#emitRemoval(exists ? "dialogue:left" : "dialogue:roomDeleted", roomId);
+  }
+
+  #emitRemoval(event: string, roomId: string): void {
+    this.client.noteRemoval(roomId);
+    this.socket.emit(event, { roomId });
   }
 
   /** Starts the events of rooms, one room after the other, so that their replays do not fill the send buffer together. */

@@ -62,7 +62,7 @@ export function failureOf(error: unknown, where: string, host: Pick<SocketIoHost
   if (described !== undefined) return described;
   if (error instanceof StorageError && (error.failure === "full" || error.failure === "delayed")) {
     const effect = error.failure === "full" ? "Try again later." : "The event is sent when there is space.";
-    return { code: "INSUFFICIENT_STORAGE", message: `The disk of the server is full. ${effect}` };
+    return { code: "INTERNAL", message: `The disk of the server is full. ${effect}` };
   }
   host.onError(error, where);
   return { code: "INTERNAL", message: "The request has failed on the server." };

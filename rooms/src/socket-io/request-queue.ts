@@ -3,9 +3,7 @@ export type Ordering =
   /** Waits for earlier requests, and later ones wait for it. */
   | "exclusive"
   /** Runs together with neighbours of its kind, which the room keeps in order. */
-  | "pipelined"
-  /** Waits for earlier requests. Later ones do not wait for it. */
-  | "reading";
+  | "pipelined";
 
 interface Request {
   readonly ordering: Ordering;
@@ -42,7 +40,7 @@ export class RequestQueue {
     }
     const ends = Array.from(
       this.#lanes?.keys() ?? [],
-      (id) => new Promise<void>((resolve) => this.#add(id, { ordering: "reading", run: async () => resolve() })),
+      (id) => new Promise<void>((resolve) => this.#add(id, { ordering: "exclusive", run: async () => resolve() })),
     );
     void Promise.all(ends).then(counted);
   }
@@ -60,10 +58,6 @@ export class RequestQueue {
       const isPipelined = next.ordering === "pipelined";
       if (lane.running > 0 && !(isPipelined && lane.isPipelined)) return;
       lane.waiting.shift();
-      if (next.ordering === "reading") {
-        void next.run();
-        continue;
-      }
       lane.running++;
       lane.isPipelined = isPipelined;
       void next.run().then(() => {

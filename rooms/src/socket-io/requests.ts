@@ -71,7 +71,7 @@ export const REQUESTS: Readonly<Record<string, RequestKind>> = {
     },
   },
   listRooms: {
-    ordering: "reading",
+    ordering: "exclusive",
     handle(connection, _payload, reply) {
       const rooms = connection.client.listRooms().map(infoOf);
       connection.emitReply("dialogue:rooms", rooms);
@@ -101,7 +101,7 @@ export const REQUESTS: Readonly<Record<string, RequestKind>> = {
     },
   },
   getHistory: {
-    ordering: "reading",
+    ordering: "exclusive",
     room: "roomId",
     async handle(connection, payload, reply) {
       const roomId = roomIdOf(payload);

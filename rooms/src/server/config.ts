@@ -1,0 +1,126 @@
+import type { Server, Socket } from "socket.io";
+import type { RoomAction } from "../core/rooms.ts";
+import type { RoomConfigs } from "../event-types.ts";
+import type { EventMessage, NumberedMessage } from "../protocol.ts";
+import type { ConnectedClient } from "./connected-client.ts";
+import type { HostApp, HttpServer } from "./http.ts";
+import type { Logger } from "./logger.ts";
+import type { Result } from "./result.ts";
+import type { Room } from "./room.ts";
+import type { Runtime } from "./runtime.ts";
+
+/** Options of `createDialogue`. */
+export interface DialogueConfig<Rooms extends RoomConfigs = RoomConfigs, App extends HostApp = HostApp> {
+  /** Predefined rooms, by their ID. */
+  readonly rooms: Rooms;
+  /** Port that `start` opens; 0 for any free one. Default: 3000. */
+  readonly port?: number;
+  /** Address that `start` listens on. Default: all; with Fastify `localhost`. */
+  readonly host?: string;
+  /** App of Hono, Fastify or Express that answers all other requests on the port. Default: a new one of Hono. */
+  readonly app?: App;
+  /** Server to attach to, in place of a port and an app. The application starts and stops it. */
+  readonly server?: HttpServer;
+  /** Folder that keeps events, and the rooms of clients, across restarts. On Node.js, install `better-sqlite3`. Default: memory. */
+  readonly folder?: string;
+  readonly hooks?: HooksConfig;
+  /** Whether a user may do something. Called for each request. Default: everything but `manage`. */
+  readonly permits?: (user: Identity, action: RoomAction) => boolean;
+  /** Whether a user exists, so that clients can send to `inbox:<userId>`. Default: whether the user is connected. */
+  readonly hasUser?: (userId: string) => boolean | Promise<boolean>;
+  /** Default: `createDefaultLogger()`. */
+  readonly logger?: Logger;
+  /** Pages that may connect: true for all, false for those of the same origin. Default: true. */
+  readonly cors?: CorsConfig | boolean;
+  /** Maximum size of the data that a client has not read. A slower one is cut off, and resumes. Default: 8 MiB. */
+  readonly sendBufferBytes?: number;
+  /** Has no effect: the same code serves both runtimes. */
+  readonly runtime?: Runtime;
+}
+
+export interface CorsConfig {
+  /** True or `*` for all. */
+  readonly origin: string | readonly string[] | boolean;
+  /** Default: GET and POST. */
+  readonly methods?: readonly string[];
+  /** Whether browsers send cookies. Default: true. */
+  readonly credentials?: boolean;
+}
+
+export interface JwtClaims {
+  /** ID of the user. */
+  readonly sub: string;
+  /** Name shown to others in a room. */
+  readonly name?: string;
+  readonly exp?: number;
+  readonly iat?: number;
+  readonly [claim: string]: unknown;
+}
+
+/** Result of authenticating a client. It stays on the server. */
+export interface AuthData {
+  readonly jwt: JwtClaims;
+  readonly [key: string]: unknown;
+}
+
+export interface AuthenticateResult {
+  /** `jwt.sub`; without the hook `authenticate`, an ID that begins with `guest-`. */
+  readonly userId: string;
+  /** Without the hook `authenticate`: what the client has sent as `auth`, except `token`. Nothing has checked it. */
+  readonly meta: Record<string, unknown>;
+}
+
+/** The user of a connection. */
+export interface Identity extends AuthenticateResult {
+  /** Absent for guests. */
+  readonly auth?: AuthData;
+}
+
+/** Current state of the server. */
+export interface DialogueContext {
+  readonly io: Server;
+  /** Newest connection of each user, by the ID of the user. */
+  readonly clients: Readonly<Record<string, ConnectedClient>>;
+  readonly rooms: Readonly<Record<string, Room>>;
+}
+
+type Awaitable<Value> = Value | Promise<Value>;
+type Hook<Fields, Returned = unknown> = (fields: { readonly context: DialogueContext } & Fields) => Returned;
+
+/**
+ * Functions of the application that take part in what happens. The text of an `Err` goes to the client. A hook that decides rejects also by
+ * throwing or by exceeding its time limit; that is logged, and the client gets a general text. Failures of other hooks are only logged.
+ */
+export interface HooksConfig {
+  readonly socket?: {
+    /** Decides who a client is, from what it has sent as `auth`. Called again when it reconnects. Time limit: 5 s. */
+    readonly authenticate?: Hook<{ clientSocket: Socket; authData: Record<string, unknown> }, Awaitable<Result<AuthData>>>;
+    readonly onConnect?: Hook<{ clientSocket: Socket }>;
+    readonly onDisconnect?: Hook<{ clientSocket: Socket }>;
+  };
+  readonly clients?: {
+    /** Decides whether a client may enter a room. Time limit: 2 s. */
+    readonly beforeJoin?: Hook<{ client: ConnectedClient; roomId: string; room: Room }, Awaitable<Result<unknown>>>;
+    readonly onConnected?: (client: ConnectedClient) => unknown;
+    /** Called while the client is still in its rooms. */
+    readonly onDisconnected?: (client: ConnectedClient) => unknown;
+    readonly onJoined?: (client: ConnectedClient, roomId: string) => unknown;
+    /** Not called when a connection ends or a room is deleted. */
+    readonly onLeft?: (client: ConnectedClient, roomId: string) => unknown;
+  };
+  readonly rooms?: {
+    readonly onCreated?: (room: Room) => unknown;
+    readonly onUpdated?: (room: Room) => unknown;
+    readonly onDeleted?: (roomId: string) => unknown;
+  };
+  readonly events?: {
+    /** Rejects an event, or returns it with `data` and `meta` as they shall be sent. Later events wait. Time limit: 200 ms. */
+    readonly beforeEach?: Hook<{ roomId: string; message: EventMessage; from: string }, Awaitable<Result<EventMessage>>>;
+    readonly afterEach?: Hook<{ roomId: string; message: NumberedMessage; recipientCount: number }>;
+    readonly onTriggered?: (roomId: string, event: NumberedMessage) => unknown;
+    /** Called with events that leave the history, because there are newer ones or the room is deleted. Oldest first. */
+    readonly onCleanup?: (roomId: string, eventName: string, events: NumberedMessage[]) => unknown;
+    /** Returns events that are older than the history, newest first. Both numbers count from the newest of them. Time limit: 5 s. */
+    readonly onLoad?: (roomId: string, eventName: string, start: number, end: number) => Awaitable<readonly EventMessage[]>;
+  };
+}

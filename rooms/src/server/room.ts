@@ -1,0 +1,130 @@
+import type { EventListener } from "../core/channel.ts";
+import { checkEvents, checkRoom, type RoomDefinition } from "../core/definitions.ts";
+import { HOOK_MS } from "../core/limits.ts";
+import type { Room as CoreRoom } from "../core/room.ts";
+import { withTimeLimit } from "../core/time-limit.ts";
+import { type EventRef, type InputOf, type NameIn, type NameOf, nameOf, type OutputOf, type RoomConfig } from "../event-types.ts";
+import type { EventMessage, NumberedMessage } from "../protocol.ts";
+import { failureOf } from "../socket-io/host.ts";
+import { numberedMessageOf } from "../socket-io/packets.ts";
+import type { ConnectedClient } from "./connected-client.ts";
+import type { Handles } from "./handles.ts";
+import { Err, Ok, type Result } from "./result.ts";
+
+/**
+ * Result of sending an event. Read at once, it tells whether the event was rejected without waiting for an asynchronous schema or hook.
+ * Awaited, it tells the final result, when the event is stored and sent. It never rejects.
+ */
+export type TriggerResult = Result<undefined> & Promise<Result<{ readonly seq: number }>>;
+
+/** Receives events on the server. */
+export type EventHandler<Config extends RoomConfig, Ref> = (message: NumberedMessage<OutputOf<Config, Ref>, NameIn<Ref>>) => unknown;
+
+/** A room on the server. */
+export class Room<Config extends RoomConfig = RoomConfig> {
+  readonly id: string;
+  readonly #room: CoreRoom;
+  readonly #handles: Handles;
+
+  constructor(room: CoreRoom, handles: Handles) {
+    this.id = room.id;
+    this.#room = room;
+    this.#handles = handles;
+  }
+
+  get name(): string {
+    return this.#room.definition.name;
+  }
+
+  get description(): string | undefined {
+    return this.#room.definition.description;
+  }
+
+  get maxSize(): number | undefined {
+    return this.#room.definition.maxSize;
+  }
+
+  get events(): Config["events"] {
+    return this.#room.definition.events;
+  }
+
+  get defaultSubscriptions(): readonly string[] {
+    return this.#room.definition.defaultSubscriptions ?? ["*"];
+  }
+
+  get createdById(): string | undefined {
+    return this.#room.definition.createdBy;
+  }
+
+  /** Sends an event to the clients that have subscribed to it. @param from ID of the sender */
+  trigger<const Ref extends EventRef<Config>>(
+    event: Ref,
+    data: InputOf<Config, Ref>,
+    from = "system",
+    meta?: Record<string, unknown>,
+  ): TriggerResult {
+    const describe = (error: unknown) => failureOf(error, "trigger", this.#handles).message;
+    try {
+      const sent = this.#room.intake.submit({ event: nameOf(event), from, data, ...(meta !== undefined && { meta }) });
+      const settled = sent.then(
+        ({ seq }) => Ok({ seq }),
+        (error: unknown) => Err(describe(error)),
+      );
+      return Object.assign(settled, Ok());
+    } catch (error) {
+      return rejected(describe(error));
+    }
+  }
+
+  /** Calls a function for each event of a name once it is stored; `*` for all. Returns a function that ends it. */
+  on<const Ref extends EventRef<Config>>(event: Ref, handler: EventHandler<Config, Ref>): () => void;
+  on(event: "*", handler: (message: NumberedMessage) => unknown): () => void;
+  on(event: EventRef<RoomConfig>, handler: (message: never) => unknown): () => void {
+    const { listeners } = this.#room.channel;
+    const { onError } = this.#handles;
+    const listener: EventListener = {
+      event: nameOf(event),
+      handler: (event) =>
+        void withTimeLimit(handler(numberedMessageOf(event) as never), HOOK_MS.others).catch((error) => onError(error, "on")),
+    };
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+  }
+
+  /** Returns the number of people in it. Somebody whose connection is lost counts for 10 more seconds. */
+  size(): number {
+    return this.#room.size;
+  }
+
+  isFull(): boolean {
+    return this.#room.isFull;
+  }
+
+  /** Returns the connections that are in it. */
+  participants(): ConnectedClient[] {
+    return Array.from(this.#room.clients, (client) => this.#handles.client(client));
+  }
+
+  /** Reads stored events of a name, and older ones from the hook `onLoad`. The newest has number 0; `end` is exclusive. */
+  async history<const Name extends NameOf<Config>>(
+    eventName: Name,
+    start = 0,
+    end = 50,
+  ): Promise<EventMessage<OutputOf<Config, Name>, Name>[]> {
+    const events = await this.#handles.rooms.history(this.id, { event: eventName, start, end });
+    return events.map(numberedMessageOf) as EventMessage[] as never;
+  }
+}
+
+export function rejected(error: string): TriggerResult {
+  return Object.assign(Promise.resolve(Err(error)), Err(error));
+}
+
+/** Converts the configuration of a room. The application's IDs may have any characters. @throws Error if it is invalid */
+export function definitionOf(id: string, { createdById, ...config }: RoomConfig): RoomDefinition {
+  if (!Array.isArray(config.events)) throw new TypeError(`Room '${id}' needs a list of events.`);
+  const definition = { ...config, id, ...(createdById !== undefined && { createdBy: createdById }) };
+  checkRoom(definition);
+  checkEvents(definition.events);
+  return definition;
+}
