@@ -54,6 +54,7 @@ import "./rest/api-keys.tsp";
 import "./rest/roles.tsp";
 import "./rest/jobs.tsp";
 import "./rest/skills.tsp";
+import "./rest/search.tsp";
 import "./rest/sign-in-providers.tsp";
 import "./rest/credentials.tsp";
 import "./rest/invitations.tsp";
@@ -85,6 +86,7 @@ import "./requirements/queue.tsp";
 import "./requirements/settings.tsp";
 import "./requirements/names.tsp";
 import "./requirements/rewinds.tsp";
+import "./requirements/search.tsp";
 import "./requirements/uploads.tsp";
 import "./requirements/access.tsp";
 import "./requirements/journal.tsp";
@@ -124,6 +126,7 @@ using TypeSpec.JsonSchema;
 @tagMetadata("Automations", #{ description: "Work that agents do by a schedule, at an event, or on request." })
 @tagMetadata("Rooms", #{ description: "Realtime events for people's own applications, such as chats, dashboards and games." })
 @tagMetadata("Skills", #{ description: "Folders with instructions that agents follow when a task needs them." })
+@tagMetadata("Search", #{ description: "Search in sessions, messages, files, skills, automations, settings and the journal." })
 @tagMetadata("Agents", #{ description: "The agent catalogue: agents that sessions can be created with." })
 @tagMetadata("Files", #{ description: "Uploaded files, which can be sent with prompts." })
 @tagMetadata("Session files", #{ description: "Files of a session's workspace and their stored versions." })

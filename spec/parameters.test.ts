@@ -22,6 +22,7 @@ const VALUES: Record<string, string> = {
   namespace: "tenant:acme/settings",
   key: "plan",
   since: "128",
+  q: "deploy",
   owner: "acme",
   repository: "website",
   number: "412",

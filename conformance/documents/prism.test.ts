@@ -127,6 +127,8 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
     body: { url: "https://hooks.invalid/", types: ["turn."] },
   });
   const webhookId = String(webhook["id"]);
+  await rest.expect(200, "GET /api/v1/search", [], { query: { q: "created" } });
+  await rest.expect(200, "GET /api/v1/search/suggest", [], { query: { q: "crea" } });
   await rest.expect(200, "GET /api/v1/webhooks");
   await rest.expect(200, `GET ${WEBHOOK}`, [webhookId]);
   await rest.expect(200, `PATCH ${WEBHOOK}`, [webhookId], { body: { description: "Status page" } });

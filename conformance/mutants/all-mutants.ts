@@ -17,6 +17,7 @@ import { OUTLIVING_MUTANTS } from "./outliving-mutants.ts";
 import { OUTPUT_MUTANTS } from "./output-mutants.ts";
 import { REST_MUTANTS } from "./rest-mutants.ts";
 import { ROOM_MUTANTS } from "./room-mutants.ts";
+import { SEARCH_MUTANTS } from "./search-mutants.ts";
 import { SESSION_MUTANTS } from "./session-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
 import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
@@ -35,6 +36,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...UPLOAD_MUTANTS,
   ...ACCESS_MUTANTS,
   ...BILLING_MUTANTS,
+  ...SEARCH_MUTANTS,
   ...JOB_MUTANTS,
   ...JOURNAL_MUTANTS,
   ...WEBHOOK_MUTANTS,

@@ -338,6 +338,8 @@ const ENDPOINTS: [operation: string, method: string, path: string, permission: s
   ["Skills.enable", "POST", "/api/v1/skills/{skillId}/enable", "skill:write"],
   ["Skills.disable", "POST", "/api/v1/skills/{skillId}/disable", "skill:write"],
   ["Skills.reset", "POST", "/api/v1/skills/{skillId}/reset", "skill:write"],
+  ["Search.find", "GET", "/api/v1/search", "session:read"],
+  ["Search.suggest", "GET", "/api/v1/search/suggest", "session:read"],
   ["SignInProviders.list", "GET", "/api/v1/sign-in-providers", "tenant:admin"],
   ["SignInProviders.read", "GET", "/api/v1/sign-in-providers/{name}", "tenant:admin"],
   ["SignInProviders.write", "PUT", "/api/v1/sign-in-providers/{name}", "tenant:admin"],

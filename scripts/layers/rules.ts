@@ -39,6 +39,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
       uses: ["configuration", "journal", "notifications", "people"],
     },
     { name: "rooms", holds: "realtime rooms for people's own applications", uses: ["configuration", "people"] },
+    { name: "search", holds: "the search index of a tenant, and searches in it", uses: ["configuration", "skills"] },
     { name: "webhooks", holds: "webhooks to other systems", uses: ["journal"] },
     {
       name: "notifications",

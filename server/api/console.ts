@@ -14,7 +14,17 @@ export interface ConsoleOptions {
 }
 
 /** Paths of the console's pages, besides `/`. The page itself reads the path. */
-const PAGES = ["/s/*", "/settings", "/settings/*", "/automations", "/automations/*", "/automation-runs/*", "/operations", "/inbox"];
+const PAGES = [
+  "/s/*",
+  "/settings",
+  "/settings/*",
+  "/automations",
+  "/automations/*",
+  "/automation-runs/*",
+  "/operations",
+  "/inbox",
+  "/search",
+];
 /** Page of the link of an invitation. */
 const JOIN = "/join";
 /** Pages for accounts at the gateway itself. */

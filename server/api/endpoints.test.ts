@@ -155,6 +155,8 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "ApiKeys.update": { on: keyId, body: { name: "Renamed" } },
     "ApiKeys.rotate": { on: keyId, body: {} },
     "ApiKeys.delete": { on: keyId },
+    "Search.find": { query: "?q=created" },
+    "Search.suggest": { query: "?q=crea" },
     "Webhooks.create": { body: newWebhook },
     "Webhooks.read": { on: webhookId },
     "Webhooks.update": { on: webhookId, body: { description: "Better" } },
@@ -418,7 +420,7 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
   ];
   for (const operation of GATEWAY.operations.filter(({ authenticated }) => authenticated)) {
     const body = bodies[keyOf(operation)];
-    const query = operation.resource === "SessionFiles" ? "?path=file" : "";
+    const query = operation.resource === "SessionFiles" ? "?path=file" : operation.resource === "Search" ? "?q=a" : "";
     const response = await call(
       gateway,
       operation,

@@ -90,6 +90,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
         await service.openTenant(tenantId);
         await repositories.resume(tenantId);
         await services.automations.openTenant(tenantId);
+        await services.search.resume(tenantId);
       }
     })
     .then(() => services.memberships.fill())
@@ -115,6 +116,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       await transports.close();
       await services.rooms.close();
       await services.uploadedFiles.close();
+      await services.search.close();
       await services.denials.close();
       const agents = [core.catalogue.close(), core.podium?.records.close()];
       await Promise.all([core.storage.close(), identity?.close(), services.configStore.close(), ...agents]);

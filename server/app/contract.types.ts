@@ -26,6 +26,7 @@ import type { SignInProvidersOperations } from "../people/providers/sign-in-prov
 import type { RolesOperations } from "../people/roles/roles-operations.ts";
 import type { RoomsOperations } from "../rooms/rooms-operations.ts";
 import type { RoomsService } from "../rooms/rooms-service.ts";
+import type { SearchOperations } from "../search/search-operations.ts";
 import type { ActivityOperations } from "../sessions/activity-operations.ts";
 import type { ActivityService } from "../sessions/activity-service.ts";
 import type { HistoryService } from "../sessions/history/history-service.ts";
@@ -103,6 +104,7 @@ export type RestServices = Fits<
     rooms: RoomsOperations;
     billing: BillingOperations;
     skills: SkillsOperations;
+    search: SearchOperations;
     automations: AutomationsOperations;
     automationRuns: AutomationRunsOperations;
     automationRunSteps: AutomationRunStepsOperations;

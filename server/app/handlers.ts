@@ -33,6 +33,7 @@ import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
 import { RoomsOperations } from "../rooms/rooms-operations.ts";
 import { RoomsService } from "../rooms/rooms-service.ts";
+import { SearchOperations } from "../search/search-operations.ts";
 import { ActivityOperations } from "../sessions/activity-operations.ts";
 import { ActivityService } from "../sessions/activity-service.ts";
 import { AgentChecks } from "../sessions/agent/agent-checks.ts";
@@ -166,6 +167,7 @@ export function createOperations(
       sessions: directory,
       hasProject: isProject,
     }),
+    search: new SearchOperations(services.search, storage),
     automations: new AutomationsOperations({
       ...services.automations.stores,
       checkAgent: (agentType) => void catalogue.check(agentType),

@@ -30,6 +30,7 @@ import { MembershipIndex } from "../platform/membership-index.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import type { RoleGrant } from "../request/role-grant.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
+import { SearchService } from "../search/search-service.ts";
 import { EncryptionKeys } from "../security/encryption-keys.ts";
 import { SealedSecrets } from "../security/sealed-secrets.ts";
 import { EventStreams } from "../sessions/event-streams.ts";
@@ -87,6 +88,7 @@ export interface Services {
   restoring: RestoreService;
   skills: SkillsService;
   rooms: RoomDirectory;
+  search: SearchService;
   webhooks: WebhooksOperations;
   automations: Automations;
   denials: Denials;
@@ -145,6 +147,16 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const { layout } = storage;
   const skills = new SkillsService({ store: configStore, layout, warn, now });
   provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), warn }));
+  const search = new SearchService({
+    storage,
+    uploads: parts.uploads,
+    store: configStore,
+    gate: core.gate,
+    embedding: config.embedding,
+    onFault: observer.fault,
+    warn,
+  });
+  core.gate.addPart(search);
   const turns = new TurnsService(sessions);
   addConversations(integrations.service, core, parts, { members, sessions, turns, platform, configStore });
   const notifications = createNotifications(core, parts, { jobs, readers, members, platform, configStore, turns }, encryptionKeys);
@@ -189,6 +201,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     restoring: new RestoreService({ storage, files, warn }),
     skills,
     rooms: createRooms(core, parts, { members, configStore }),
+    search,
     webhooks: createWebhooks(core, jobs, readers, secrets),
     automations: createAutomations(core, parts, { jobs, readers, members, sessions, turns, configStore }, secrets),
     denials: new Denials({ storage, warn }),

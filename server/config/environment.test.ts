@@ -77,6 +77,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     podium: null,
     roomsFile: null,
     ollamaUrl: null,
+    embedding: null,
     encryptionKeys: [],
     integrationNetworks: [],
     webhookNetworks: [],

@@ -1,3 +1,4 @@
+import { type EmbeddingConfig, readEmbedding } from "./embedding.ts";
 import { type EncryptionKeyConfig, readEncryptionKeys } from "./encryption.ts";
 import { type IdentityConfig, readIdentity } from "./identity.ts";
 import { type NetworkConfig, readNetwork } from "./network.ts";
@@ -28,6 +29,8 @@ export interface Config
   /** Address of a local Ollama server whose models the gateway offers; null if there is none. */
   ollamaUrl: string | null;
   podium: PodiumConfig | null;
+  /** Model by which the search finds texts with a similar meaning; null if there is none. */
+  embedding: EmbeddingConfig | null;
   /** Keys that encrypt stored secrets. The first one encrypts, all of them decrypt. */
   encryptionKeys: readonly EncryptionKeyConfig[];
   /** Private addresses and ranges in which connected services may be. */
@@ -67,6 +70,7 @@ export function readConfig(variables: Env): Config {
     roomsFile: env["ROOMS_FILE"] || null,
     ollamaUrl: readOllama(env, problems),
     podium: readPodium(env, problems),
+    embedding: readEmbedding(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),
     integrationNetworks: readNetworks(env, "INTEGRATION_NETWORKS", problems),
     webhookNetworks: readNetworks(env, "WEBHOOK_ALLOW", problems),

@@ -92,7 +92,9 @@ async function resources(gateway: TestGateway) {
 /** Everything that somebody can list. */
 async function listed(gateway: TestGateway, token: string): Promise<Record<string, string>> {
   const lists = GATEWAY.operations.filter(({ method, path, authenticated }) => authenticated && method === "GET" && !path.includes("{"));
-  const texts = lists.map(async ({ path }) => [path, (await call(gateway, token, "GET", path)).text] as const);
+  // The search has a test of its own, which waits for its index.
+  const others = lists.filter(({ resource }) => resource !== "Search");
+  const texts = others.map(async ({ path }) => [path, (await call(gateway, token, "GET", path)).text] as const);
   return Object.fromEntries(await Promise.all(texts));
 }
 

@@ -39,6 +39,11 @@ export class Layout {
     return join(this.tenant(tenantId), "rooms.parked.journal");
   }
 
+  /** Search index of a tenant. It can be rebuilt from the other data. */
+  searchIndex(tenantId: string): string {
+    return join(this.tenant(tenantId), "search.db");
+  }
+
   /** Folder for files about API keys that belong to no tenant. */
   get apiKeys(): string {
     return join(this.root, "api-keys");

@@ -13,7 +13,8 @@ interface PendingCall {
 /** Receives errors that occurred in the background. */
 export type FaultListener = (fault: { sessionId: string; tenantId: string; error: TransferredError }) => void;
 
-type Calls<T> = { [Name in keyof T]: { request: unknown; result: unknown } };
+/** Request and result types of the functions of a thread. */
+export type Calls<T> = { [Name in keyof T]: { request: unknown; result: unknown } };
 
 /** Calls functions in a worker thread. */
 export class ThreadClient<C extends Calls<C>> {
@@ -37,6 +38,11 @@ export class ThreadClient<C extends Calls<C>> {
     });
     this.#worker.on("error", (error) => this.#end(error));
     this.#worker.on("exit", (code) => this.#end(new StorageError("failed", `A storage thread exited with code ${code}.`)));
+  }
+
+  /** Whether the thread has exited or failed. */
+  get hasEnded(): boolean {
+    return this.#ended !== undefined;
   }
 
   /**

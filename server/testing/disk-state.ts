@@ -4,8 +4,8 @@ import { join, relative } from "node:path";
 import Database from "better-sqlite3";
 import type { TestClient } from "./test-client.ts";
 
-/** Files that SQLite writes beside a database at any time. */
-const BESIDE_DATABASES = /(\.db-wal|\.db-shm|gateway\.lock(-journal)?)$/;
+/** Files that SQLite writes beside a database at any time, and the search index, which only repeats other data. */
+const BESIDE_DATABASES = /(search\.db|\.db-wal|\.db-shm|gateway\.lock(-journal)?)$/;
 /** Files in which Concordance notes its progress and its time, some time after a write. They hold no configuration. */
 const NOTES_OF_NODE = /concordance[\\/](members\.json|clock\.json|raft\.mark)[^\\/]*$/;
 

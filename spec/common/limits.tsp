@@ -242,6 +242,12 @@ enum Limit {
   /** Time for which the response to a request with an `Idempotency-Key` is stored. */
   @unit("ms") idempotencyTime: 86400000,
 
+  /** Maximum number of matches that a search ranks and counts. */
+  @unit("matches") searchMatches: 1000,
+
+  /** Length of the beginning of a message or file that is searched. */
+  @unit("characters") searchTextLength: 100000,
+
   /** Maximum number of entries in the token cache. */
   @unit("tokens") tokenCacheSize: 10000,
 

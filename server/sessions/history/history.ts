@@ -27,9 +27,9 @@ export interface LogRange {
 }
 
 /** Joins the events that form the conversation. */
-const CONVERSATION = "said JOIN events USING (seq)";
+export const CONVERSATION = "said JOIN events USING (seq)";
 /** Excludes the start of turns that the agent has started by itself, which has no text, and turns that were withdrawn. */
-const HAS_TEXT = `NOT (type = 'turn_started' AND json ->> '$.startedBy' IS NOT NULL)
+export const HAS_TEXT = `NOT (type = 'turn_started' AND json ->> '$.startedBy' IS NOT NULL)
   AND NOT (type IN ('turn_started', 'turn_stopped') AND json ->> '$.withdrawn' IS NOT NULL)`;
 
 /** Start of the turn that ends at an event. */
@@ -73,7 +73,7 @@ const TOOL_CALLS = `
   SELECT turnId, toolCallId, toolName, title, results, errors FROM sized WHERE newer <= ? ORDER BY first DESC`;
 
 /** Text of the agent in a turn that ends at an event, from the start, up to a number of bytes. */
-const TURN_TEXT = `
+export const TURN_TEXT = `
   WITH deltas AS (SELECT seq, json ->> '$.text' AS text FROM events WHERE seq BETWEEN ${TURN_START} AND ? AND type = 'text_delta'),
     sized AS (SELECT seq, text, sum(octet_length(text)) OVER (ORDER BY seq) - octet_length(text) AS earlier FROM deltas)
   SELECT text FROM sized WHERE earlier <= ? ORDER BY seq`;

@@ -1,0 +1,67 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { expect, onTestFinished, test } from "vitest";
+import { bracketed, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
+
+const TOPICS = [/car|automobile|vehicle/i, /dog|puppy/i, /invoice|bill/i];
+
+/** Starts an API whose model knows three topics, and rejects texts with the word "poison". */
+async function startModel() {
+  const model = { url: "", isDown: false, texts: [] as string[], keys: new Set<unknown>() };
+  const server = createServer(async (request, response) => {
+    const { input } = (await json(request)) as { input: string[] };
+    model.keys.add(request.headers.authorization);
+    if (model.isDown || request.url !== "/v1/embeddings") return void response.writeHead(503).end("key-1 is over its quota");
+    if (input.some((text) => text.includes("poison"))) return void response.writeHead(400).end();
+    model.texts.push(...input);
+    const vectorOf = (text: string) => [...TOPICS.map((topic) => (topic.test(text) ? 1 : -0.01)), 0.1];
+    response.end(JSON.stringify({ data: input.map((text, index) => ({ index, embedding: vectorOf(text) })).reverse() }));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close().closeAllConnections());
+  model.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/v1`;
+  return model;
+}
+
+test("with an embedding model, texts are also found by their meaning; without its answer, by their words", async () => {
+  const model = await startModel();
+  const log: string[] = [];
+  const config = { embedding: { url: model.url, model: "small", apiKey: "key-1" } };
+  const { gateway, search, prompts, converse, call } = await startSearchedGateway({
+    config,
+    logLevel: "warn",
+    logTo: (line) => log.push(line),
+  });
+  const { sessionId } = await converse(["poison vehicle", "My car is broken", "The puppy barks"]);
+  const other = await converse(["An automobile for sale"]);
+  const found = async () =>
+    (await search("automobile")).items.flatMap(({ role, snippet, matchedBy }) =>
+      role === "user" ? [[bracketed(snippet), matchedBy]] : [],
+    );
+  await expect.poll(found, PATIENT).toEqual([
+    ["An [automobile] for sale", "words"],
+    ["My car is broken", "meaning"],
+  ]);
+  expect([...model.keys]).toEqual(["Bearer key-1"]);
+  expect(model.texts.filter((text) => text === "The puppy barks").length).toBeLessThanOrEqual(2);
+  expect(await prompts("automobile", { sessionId })).toEqual(["My car is broken"]);
+  for (const page of [search("dog", { meaning: "false" }), search('"dog"'), search("invoice"), search("dog", {}, "other~eve")]) {
+    expect((await page).total).toBe(0);
+  }
+  await call("DELETE", `/sessions/${other.sessionId}`);
+  expect((await search("automobile")).total).toBe(2);
+  expect(log).toEqual([]);
+
+  model.isDown = true;
+  expect([await prompts("dog"), await prompts("puppy")]).toEqual([[], ["The [puppy] barks"]]);
+  expect(log.join()).toContain("status 503");
+  expect(log.join()).not.toContain("key-1");
+
+  await gateway.close();
+  [model.isDown, model.texts] = [false, []];
+  const next = await startSearchedGateway({ dataDir: gateway.dataDir, config: { embedding: { ...config.embedding, model: "large" } } });
+  await expect.poll(() => next.prompts("dog"), PATIENT).toEqual(["The puppy barks"]);
+  expect(model.texts).toContain("The puppy barks");
+});

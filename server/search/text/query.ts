@@ -1,0 +1,84 @@
+import { pairsOf, SHORTEST_INNER, termOf } from "./terms.ts";
+import { languageNameOf, partsOf, type Word, wordsOf } from "./words.ts";
+
+/** A condition of a query, as expressions of FTS5. */
+interface Condition {
+  /** Matches the word as it was typed. */
+  readonly exact: string;
+  /** Also matches words that begin with it, and other spellings of a name in code. */
+  readonly loose: string;
+  /** Text to look for inside other words; null if it is too short or in quotes. */
+  readonly inner: string | null;
+}
+
+/** A parsed query. */
+export interface Query {
+  /** All have to hold. Empty if the query has no words. */
+  readonly conditions: readonly Condition[];
+  /** Matches the words in the order of the query; null if there is only one. */
+  readonly phrase: string | null;
+  /** Folded words to mark in results. */
+  readonly needles: readonly Needle[];
+}
+
+/** A folded word, and where in the words of a text it counts as a match. */
+export interface Needle {
+  readonly text: string;
+  readonly place: "whole" | "start" | "anywhere";
+}
+
+/** Keyboards of phones replace straight quotes. */
+const QUOTES = /["“”„«»]/;
+/** Minimum length of a word that matches the beginnings of others. A single letter would match most texts. */
+export const SHORTEST_PREFIX = 2;
+
+/** Parses what a user has typed. Every text is valid, and none reaches FTS5 as an operator. Pure. */
+export function parseQuery(text: string): Query {
+  const conditions: Condition[] = [];
+  const needles: Needle[] = [];
+  const pieces = text.split(QUOTES);
+  for (const [index, piece] of pieces.entries()) {
+    const words = [...wordsOf(piece)];
+    // While the closing quote is not typed yet, the words count as ordinary ones.
+    const isQuoted = index % 2 === 1 && index < pieces.length - 1;
+    if (isQuoted && words.length > 0) conditions.push(only(phraseOf(words)));
+    for (const word of words) {
+      if (!isQuoted) conditions.push(conditionOf(word, piece));
+      needles.push(...needlesOf(word, isQuoted));
+    }
+  }
+  const distinct = [...new Map(conditions.map((condition) => [condition.loose, condition])).values()];
+  return { conditions: distinct, phrase: distinct.length > 1 ? phraseOf([...wordsOf(text)]) : null, needles };
+}
+
+function conditionOf(word: Word, text: string): Condition {
+  if (word.isUnspaced) return only(phraseOf([word]));
+  const term = termOf(word.folded);
+  const exact = `"${languageNameOf(word, text) ?? term}"`;
+  if ([...term].length < SHORTEST_PREFIX) return only(exact);
+  const parts = partsOf(word);
+  const loose = parts.length === 0 ? `${exact}*` : `${exact}* OR "${parts.map(termOf).join(" ")}"`;
+  return { exact, loose, inner: [...term].length < SHORTEST_INNER ? null : term };
+}
+
+function only(expression: string): Condition {
+  return { exact: expression, loose: expression, inner: null };
+}
+
+/** Returns the expression for consecutive words. */
+function phraseOf(words: readonly Word[]): string {
+  const terms = words.flatMap((word) => (word.isUnspaced ? pairsOf(word) : [termOf(word.folded)]));
+  const last = words.at(-1);
+  if (last?.isUnspaced !== true) return `"${terms.join(" ")}"`;
+  // The text may go on after the last character, which is then the beginning of a pair.
+  return [...last.folded].length === 1 ? `"${terms.join(" ")}"*` : `"${terms.slice(0, -1).join(" ")}"`;
+}
+
+function needlesOf(word: Word, isQuoted: boolean): Needle[] {
+  const { folded: text, isUnspaced } = word;
+  if (isUnspaced) return [{ text, place: "anywhere" }];
+  const { length } = [...text];
+  if (isQuoted || length < SHORTEST_PREFIX) return [{ text, place: "whole" }];
+  const parts = partsOf(word).map((part): Needle => ({ text: part, place: "whole" }));
+  return [{ text: termOf(text), place: length < SHORTEST_INNER ? "start" : "anywhere" }, ...parts];
+}

@@ -1,0 +1,16 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Search in the data of a tenant. */
+@requirements("rest-v2")
+enum SearchRules {
+  /** A search finds messages by words and their beginnings, regardless of case and accents, and marks the matches in the snippet. */
+  `REST-SEARCH-1`,
+
+  /** A search returns only what the caller may read. */
+  `REST-SEARCH-2`,
+
+  /** After a session was deleted, no search returns its name or its messages, and none of its words is suggested. */
+  `REST-SEARCH-3`,
+}
