@@ -25,7 +25,7 @@ export class CommandLine {
     if (values["help"] === true) return null;
     const known = command.arguments ?? [];
     for (const [index, argument] of known.entries()) checkArgument(argument, positionals[index]);
-    const superfluous = positionals[known.length];
+    const superfluous = known.at(-1)?.isRest ? undefined : positionals[known.length];
     if (superfluous !== undefined) throw new UsageError(`Unexpected argument: ${superfluous}. Quote texts that contain spaces.`);
     for (const [name, option] of Object.entries(command.options)) checkValue(`--${name}`, option, values[name]);
     return new CommandLine(positionals, values, env);
@@ -34,6 +34,11 @@ export class CommandLine {
   /** Returns an argument by its position, or an empty string if it was omitted. */
   argument(index: number): string {
     return this.#arguments[index] ?? "";
+  }
+
+  /** Returns the arguments from a position on. */
+  argumentsFrom(index: number): readonly string[] {
+    return this.#arguments.slice(index);
   }
 
   has(option: string): boolean {

@@ -47,7 +47,10 @@ export function helpHint(name: string): string {
 }
 
 function synopsisOf({ name, arguments: known = [] }: Command): string {
-  return [name, ...known.map((argument) => (argument.isOptional ? `[${argument.name}]` : argument.name))].join(" ");
+  return [
+    name,
+    ...known.map((argument) => (argument.isOptional ? `[${argument.name}]` : argument.name) + (argument.isRest ? "..." : "")),
+  ].join(" ");
 }
 
 function flagsOf({ options }: Command): string {

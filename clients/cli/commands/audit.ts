@@ -4,13 +4,13 @@ import { type AuditColumns, auditHeading, auditLine, columnsFor } from "../audit
 import type { CommandLine } from "../command-line.ts";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
 import { print, printBody, styleOf } from "../output.ts";
+import { timeOf } from "../time-option.ts";
 import { restClient } from "./rest-client.ts";
 
 const DEFAULT_LIMIT = 50;
 /** Number of earlier entries that `--follow` begins with. */
 const FOLLOWED = 10;
 const PAGE = 200;
-const UNIT_MS: Readonly<Record<string, number>> = { m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 type Filter = Pick<Parameters<RestClient["audit"]["list"]>[0] & object, "type" | "subject" | "actor" | "search" | "from" | "to">;
 
@@ -92,18 +92,4 @@ function filterOf(line: CommandLine, now: number): Filter {
     to: timeOf("to", line.text("to"), now),
   };
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
-}
-
-/** Reads a time, which is UTC unless it says otherwise, or an age. @throws UsageError */
-function timeOf(option: string, text: string | undefined, now: number): string | undefined {
-  if (text === undefined) return undefined;
-  const [, count, unit = ""] = /^(\d{1,6})([mhd])$/.exec(text) ?? [];
-  if (count !== undefined) return new Date(now - Number(count) * (UNIT_MS[unit] ?? 0)).toISOString();
-  const hasZone = /([zZ]|[+-]\d\d:?\d\d)$/.test(text.slice(10));
-  const isTime = /^\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d(\.\d+)?)?)?/.test(text);
-  const time = new Date(text.length === 10 || hasZone ? text : `${text.replace(" ", "T")}Z`);
-  if (!isTime || Number.isNaN(time.getTime())) {
-    throw new UsageError(`--${option} must be a time such as 2030-01-31 or 2030-01-31T12:00, or an age such as 90m, 24h or 7d.`);
-  }
-  return time.toISOString();
 }

@@ -84,6 +84,7 @@ const RUN: Readonly<Record<string, (line: CommandLine) => Promise<ExitCode>>> = 
   "billing grant": async (line) => (await import("./billing.ts")).grant(line),
   "billing budget": async (line) => (await import("./budget.ts")).budget(line),
   "billing limit": async (line) => (await import("./budget.ts")).limit(line),
+  search: async (line) => (await import("./search.ts")).search(line),
   audit: async (line) => (await import("./audit.ts")).audit(line),
   "sign-in-providers list": async (line) => (await import("./sign-in-providers.ts")).list(line),
   "sign-in-providers set": async (line) => (await import("./sign-in-providers.ts")).set(line),

@@ -4,6 +4,8 @@ import type { Options } from "../arguments.ts";
 export interface Argument {
   readonly name: string;
   readonly isOptional?: boolean;
+  /** Whether it takes all remaining words. Only for the last argument. */
+  readonly isRest?: boolean;
   /** Possible values. Others are invalid. */
   readonly choices?: readonly string[];
   /** Whether the value is the ID of a session. */

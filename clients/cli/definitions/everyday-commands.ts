@@ -62,6 +62,30 @@ export const EVERYDAY_COMMANDS: readonly Command[] = [
     options: { url: GATEWAY_OPTIONS.url, ...HELP_OPTION },
   },
   {
+    name: "search",
+    about: "find sessions, messages, files, skills, automations and settings",
+    details:
+      "All words have to occur, also as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. Times are UTC.",
+    example: "diminuendo search failed deploy --type message --from 7d",
+    arguments: [{ name: "WORDS", isRest: true }],
+    options: {
+      type: {
+        type: "string",
+        value: "TYPE",
+        about: "only results of this kind",
+        choices: ["session", "message", "file", "skill", "automation", "setting", "entry"],
+      },
+      session: { type: "string", value: "ID", about: "only in this session", isSession: true },
+      agent: { type: "string", value: "AGENT", about: "only in sessions and automations of this agent" },
+      project: { type: "string", value: "ID", about: "only in sessions and automations of this project" },
+      user: { type: "string", value: "USER", about: "only what this user wrote or created" },
+      from: { type: "string", value: "TIME", about: "earliest time, for example 2030-01-31 or 24h ago as 24h" },
+      to: { type: "string", value: "TIME", about: "time before which the results lie" },
+      limit: { type: "string", value: "COUNT", about: "maximum number of results (default: 10)" },
+      ...COMMON,
+    },
+  },
+  {
     name: "agents check",
     about: "test whether agents can be used",
     details: "Starts the program of an agent, or sends a short request to its model. Without AGENT it tests all of them.",
