@@ -41,7 +41,7 @@ test("sessions are found, opened and stopped without a mouse", async () => {
   await page.getByText(/^Stopped ·/).waitFor();
 
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Sessions, files and commands" }).fill("midd");
+  await page.getByRole("combobox", { name: "Sessions, messages, files and commands" }).fill("midd");
   await page.keyboard.press("Enter");
   await nameOf(page).filter({ hasText: "Middle" }).waitFor();
 
@@ -51,7 +51,7 @@ test("sessions are found, opened and stopped without a mouse", async () => {
     for (const init of [{ key: "k", ctrlKey: true }, { key: "n" }])
       dispatchEvent(new KeyboardEvent("keydown", { ...init, cancelable: true }));
   });
-  await page.getByRole("combobox", { name: "Sessions, files and commands" }).fill("cafe");
+  await page.getByRole("combobox", { name: "Sessions, messages, files and commands" }).fill("cafe");
   await page.getByRole("option", { name: "Café menu" }).waitFor();
   await page.keyboard.press("Escape");
   await nameOf(page).filter({ hasText: "Middle" }).waitFor();

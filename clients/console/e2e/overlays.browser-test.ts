@@ -19,7 +19,7 @@ const OPENED: readonly [part: string, open: (page: Page) => Promise<void>][] = [
     "a search that finds nothing",
     async (page) => {
       await page.keyboard.press("Control+k");
-      await page.getByRole("combobox", { name: "Sessions, files and commands" }).fill("no such thing");
+      await page.getByRole("combobox", { name: "Sessions, messages, files and commands" }).fill("no such thing");
       await page.getByText("Nothing found").waitFor();
     },
   ],

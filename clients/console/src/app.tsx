@@ -97,6 +97,7 @@ export function App(): JSX.Element {
 const LATER = {
   inbox: async () => (await import("./notifications/inbox-page.tsx")).InboxPage,
   notifications: async () => (await import("./notifications/notifications-page.tsx")).NotificationsPage,
+  search: async () => (await import("./search/search-page.tsx")).SearchPage,
   settings: async () => (await import("./settings/settings-page.tsx")).SettingsPage,
   agents: async () => (await import("./agents/agents-page.tsx")).AgentsPage,
   members: async () => (await import("./access/members-page.tsx")).MembersPage,

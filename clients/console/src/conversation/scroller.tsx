@@ -11,6 +11,8 @@ const EARLY = 800;
 
 interface ScrollerProperties {
   readonly label: string;
+  /** ID of the heading of a turn to move to; null to stay. */
+  readonly shown: string | null;
   /** Called when the person comes near the start, or is still there when the content has changed. */
   readonly onStart: (isMovedUp: boolean) => void;
   /** Called when the person leaves the end or returns to it. */
@@ -19,7 +21,7 @@ interface ScrollerProperties {
 }
 
 /** A log that follows its end while it grows, until the person scrolls up. */
-export function Scroller({ label, onStart, onFollow, children }: ScrollerProperties): JSX.Element {
+export function Scroller({ label, shown, onStart, onFollow, children }: ScrollerProperties): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
   const isFollowing = useRef(true);
@@ -39,6 +41,14 @@ export function Scroller({ label, onStart, onFollow, children }: ScrollerPropert
     for (const { current } of [scroller, content]) if (current !== null) observer.observe(current);
     return () => observer.disconnect();
   }, []);
+  useEffect(() => {
+    const heading = shown === null ? null : document.getElementById(shown);
+    if (heading === null) return;
+    setFollowing(false);
+    heading.closest("details")?.setAttribute("open", "");
+    heading.parentElement?.scrollIntoView({ block: "start" });
+    heading.focus({ preventScroll: true });
+  }, [shown]);
 
   const scroll = ({ currentTarget }: { currentTarget: HTMLElement }) => {
     const { scrollTop, scrollHeight, clientHeight } = currentTarget;

@@ -32,6 +32,7 @@ import { RequestDock } from "./request-dock.tsx";
 import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
 import { Turn } from "./turn.tsx";
+import { useShownTurn } from "./use-shown-turn.ts";
 
 type SessionRoute = Extract<Route, { sessionId: string }>;
 
@@ -93,6 +94,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
   const isIdle = view.activeTurn === null && view.queue.length === 0;
   const rewind = useCallback((turn: TurnView) => attempt(takeBack(opened, turn)), [opened]);
   useShortcuts({ "Alt ArrowUp": () => moveToTurn(-1), "Alt ArrowDown": () => moveToTurn(1) });
+  const shown = useShownTurn(opened, view, "turnId" in route ? route.turnId : undefined);
   if (page === "changes") {
     return (
       <div class="scroll-frame">
@@ -123,6 +125,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
     <Scroller
       key={sessionId}
       label={text.conversation}
+      shown={shown}
       onStart={(isMovedUp) => {
         // If what was loaded is folded, the person is still at the start, and decides whether to go on.
         const isFolded = document.querySelector(".turn")?.querySelector(".earlier-parts") != null;

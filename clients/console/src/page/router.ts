@@ -14,7 +14,7 @@ export let isStepping = false;
 
 /** Returns the address of a page, for links. */
 export function addressOf(target: Route): string {
-  return new URL(pathOf(target), ROOT).pathname;
+  return new URL(pathOf(target), ROOT).pathname + ("query" in target ? target.query : "");
 }
 
 /** Opens a page. @param replace leave out the current page when going back @param step see `isStepping` */

@@ -2,6 +2,7 @@
 const ADDRESSES = {
   home: "",
   inbox: "inbox",
+  search: "search",
   settings: "settings",
   notifications: "settings/notifications",
   agents: "settings/agents",
@@ -27,8 +28,10 @@ type PlainPage = keyof typeof ADDRESSES;
 
 /** A page of the console. */
 export type Route =
-  | { readonly page: PlainPage | "unknown" }
-  | { readonly page: "conversation" | "changes"; readonly sessionId: string }
+  /** `query` is added to the address, for pages that read their filters from it. */
+  | { readonly page: PlainPage | "unknown"; readonly query?: string }
+  /** `turnId` is a turn to show instead of the last one. */
+  | { readonly page: "conversation" | "changes"; readonly sessionId: string; readonly turnId?: string }
   | { readonly page: "file"; readonly sessionId: string; readonly path: string }
   | { readonly page: "automation"; readonly automationId: string }
   /** A new automation if there is no ID. */
@@ -46,6 +49,7 @@ export function readPath(path: string): Route {
   if (first === "automations" || first === "automation-runs") return readAutomation(address);
   if (first !== "s" || sessionId === "") return { page: "unknown" };
   if (place === "") return { page: "conversation", sessionId };
+  if (place === "turns" && rest.length === 1) return { page: "conversation", sessionId, turnId: rest[0] ?? "" };
   if (place === "changes" && rest.length === 0) return { page: "changes", sessionId };
   const name = place === "files" ? decoded(rest.join("/")) : null;
   return name ? { page: "file", sessionId, path: name } : { page: "unknown" };
@@ -64,7 +68,7 @@ function readAutomation(address: string): Route {
 export function pathOf(route: Route): string {
   switch (route.page) {
     case "conversation":
-      return `s/${route.sessionId}`;
+      return route.turnId === undefined ? `s/${route.sessionId}` : `s/${route.sessionId}/turns/${route.turnId}`;
     case "changes":
       return `s/${route.sessionId}/changes`;
     case "file":

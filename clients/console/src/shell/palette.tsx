@@ -1,10 +1,15 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import type { SearchHit } from "../../../typescript/src/index.ts";
 import { client } from "../gateway/client.ts";
 import { prefer } from "../page/preferences.ts";
 import { open, route } from "../page/router.ts";
+import { queryOf, requestOf } from "../search/filters.ts";
+import { Hit, ICONS, keyOf, routeOf } from "../search/hit.tsx";
+import { useSearch } from "../search/use-search.ts";
 import { text } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
+import { searchText } from "../texts/search-page.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -13,16 +18,17 @@ import { type FoundSessions, useFoundSessions } from "./use-found-sessions.ts";
 interface Entry {
   readonly key: string;
   readonly icon: IconName;
-  readonly name: string;
+  /** Text of the entry, or a result of the gateway's search. */
+  readonly name: string | SearchHit;
   readonly run: () => void;
 }
 
-/** Maximum number of sessions and of files in the list. */
+/** Maximum number of sessions, of files and of other results in the list. */
 const MOST_OF_A_KIND = 8;
 /** Number of folder levels in which files are found. */
 const DEPTH = 8;
 
-/** Finds sessions, files of the current session, and commands. */
+/** Finds sessions, files of the current session, commands, and everything that the gateway can search. */
 export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShortcuts: () => void }): JSX.Element {
   const [search, setSearch] = useState("");
   // The key of an entry, because sessions that the gateway finds later move the others.
@@ -72,9 +78,13 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
           // biome-ignore lint/a11y/useKeyWithClickEvents: the text field handles the keys
           <div key={entry.key} id={`${id}-${index}`} role="option" aria-selected={index === active} onClick={() => run(entry)}>
             <Icon name={entry.icon} />
-            <span class="cut" dir="auto">
-              {entry.name}
-            </span>
+            {typeof entry.name === "string" ? (
+              <span class="cut" dir="auto">
+                {entry.name}
+              </span>
+            ) : (
+              <Hit hit={entry.name} />
+            )}
           </div>
         ))}
       </div>
@@ -96,6 +106,7 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
     [sessionId],
   );
   const { found: sessions, ...state } = useFoundSessions(search);
+  const others = useSearch(requestOf({ q: search }, 3 * MOST_OF_A_KIND));
   const isEmpty = search.trim() === "";
   const matching = commands(onShortcuts).filter(({ name }) => containsWords(name, search));
   const opening = sessions.slice(0, MOST_OF_A_KIND).map(
@@ -111,10 +122,24 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
   const reading = paths
     .slice(0, MOST_OF_A_KIND)
     .map((path): Entry => ({ key: path, icon: "file", name: path, run: () => open({ page: "file", sessionId: sessionId ?? "", path }) }));
-  return { ...state, found: [...matching, ...opening, ...reading] };
+  return {
+    found: [...matching, ...opening, ...reading, ...resultEntries(others.page?.items ?? [], search)],
+    isSearching: state.isSearching || others.isOutdated || others.page?.complete === false,
+    problem: state.problem ?? others.problem,
+  };
 }
 
-function commands(onShortcuts: () => void): Entry[] {
+/** Returns the best results, and the way to all of them. Sessions are in the list already, and the journal is for that page. */
+function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
+  if (hits.length === 0) return [];
+  const best = hits.filter(({ type }) => type !== "session" && type !== "entry").slice(0, MOST_OF_A_KIND);
+  return [
+    ...best.map((hit): Entry => ({ key: keyOf(hit), icon: ICONS[hit.type], name: hit, run: () => open(routeOf(hit)) })),
+    { key: "all", icon: "search", name: searchText.allResults, run: () => open({ page: "search", query: queryOf({ q: search }) }) },
+  ];
+}
+
+function commands(onShortcuts: () => void): (Entry & { name: string })[] {
   return [
     { key: "new", icon: "plus", name: text.newTask, run: () => open({ page: "home" }) },
     { key: "settings", icon: "settings", name: text.settings, run: () => open({ page: "settings" }) },

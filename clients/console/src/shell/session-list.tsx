@@ -17,7 +17,16 @@ import { useFoundSessions } from "./use-found-sessions.ts";
 export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsYou: boolean }): JSX.Element {
   if (sessions.value === null) return <Skeleton lines={6} />;
   const { needsYou, working, recent } = groups.value;
-  if (search.trim() !== "") return <Found search={search} />;
+  if (search.trim() !== "") {
+    return (
+      <>
+        <Found search={search} />
+        <p class="none">
+          <Link to={{ page: "search", query: `?${new URLSearchParams({ q: search })}` }}>{text.searchEverything}</Link>
+        </p>
+      </>
+    );
+  }
   return (
     <>
       {hasNeedsYou && <Group title={text.needsYou} entries={needsYou} isCall />}

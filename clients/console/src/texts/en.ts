@@ -231,12 +231,13 @@ export const text = {
 
   // Search and keyboard
   find: "Find",
-  findAnything: "Sessions, files and commands",
+  findAnything: "Sessions, messages, files and commands",
+  searchEverything: "Search in messages and files",
   close: "Close",
   shortcuts: "Keyboard",
   shortcutsAreOff: "Keys without a modifier are switched off in the settings.",
   shortcutRows: [
-    [["Ctrl", "K"], "Find sessions, files and commands"],
+    [["Ctrl", "K"], "Find sessions, messages, files and commands"],
     [["/"], "Go to the search field; in the text field, list the agent's commands"],
     [["N"], "New task"],
     [["J"], "Next session"],

@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { shareBrowser } from "../../testing/browser.ts";
+import { findings } from "./accessibility.ts";
+import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+
+const browser = shareBrowser();
+
+test("one key finds an old message and opens its turn; the page of all results filters them", async () => {
+  const gateway = await startTestGateway();
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("echo", { name: "Release notes" });
+  await client.join(sessionId);
+  for (let turn = 0; turn < 24; turn++) {
+    await client.runTurn(sessionId, turn === 2 ? "Why does <b>createReadStream</b> hang on the upload?" : `Step ${turn} of the upload`);
+  }
+  const { page, complaints } = await openConsole(await browser(), gateway.url, { reducedMotion: "reduce" });
+  await page.getByRole("link", { name: "Release notes" }).first().waitFor();
+  await page.keyboard.press("Control+k");
+  const field = page.getByRole("dialog").getByRole("combobox");
+  await field.fill("readstr");
+  const option = page.getByRole("option", { name: /Message of you .*Why does <b>create\s?ReadStr/i });
+  expect(await option.locator("mark").textContent()).toBe("ReadStr");
+  expect(await findings(page)).toEqual([]);
+  await page.keyboard.press("Enter");
+  const turn = page.getByRole("article").filter({ hasText: "createReadStream" });
+  await expect
+    .poll(() => turn.evaluate((element) => Math.abs(element.getBoundingClientRect().top - 100) < 100), { timeout: 30_000 })
+    .toBe(true);
+
+  await page.keyboard.press("Control+k");
+  await field.fill("upload");
+  await page.getByRole("option", { name: "All results and filters" }).click();
+  await page.getByText("48 results").waitFor();
+  await page.getByLabel("Person").selectOption({ index: 1 });
+  await page.getByText("24 results").waitFor();
+  await page.reload();
+  await page.getByRole("button", { name: "Show more" }).click();
+  await page.getByRole("list", { name: "Found" }).getByRole("link").nth(23).waitFor();
+  await page.emulateMedia({ colorScheme: "dark" });
+  expect(await findings(page)).toEqual([]);
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+  await page.getByLabel("Words to find").fill("release");
+  await page.getByText("1 result", { exact: true }).waitFor();
+  await page.getByLabel("Words to find").fill("nothing like it");
+  await page.getByRole("button", { name: "Remove the filters" }).waitFor();
+  expect(complaints).toEqual([]);
+});

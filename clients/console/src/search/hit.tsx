@@ -1,0 +1,60 @@
+import type { JSX } from "preact";
+import type { MarkedText, SearchHit, SearchType } from "../../../typescript/src/index.ts";
+import { may, nameOf } from "../gateway/client.ts";
+import type { Route } from "../page/routes.ts";
+import { clockTime, dateOf } from "../texts/format.ts";
+import { searchText as text } from "../texts/search-page.ts";
+import type { IconName } from "../ui/icon.tsx";
+
+export const ICONS: Readonly<Record<SearchType, IconName>> = {
+  session: "terminal",
+  message: "thought",
+  file: "file",
+  skill: "tool",
+  automation: "schedule",
+  setting: "settings",
+  entry: "plan",
+};
+
+/** Age from which a time is shown with its year, in ms. */
+const OLD_MS = 300 * 24 * 60 * 60 * 1000;
+
+/** Returns a text that identifies a result. */
+export function keyOf({ type, subject, seq }: SearchHit): string {
+  return `${type} ${subject} ${seq}`;
+}
+
+/** Returns the page that shows a result. */
+export function routeOf({ type, subject, turnId }: SearchHit): Route {
+  const [, id = ""] = subject.split("/");
+  if (type === "entry" && may("audit:read")) return { page: "audit", query: `?${new URLSearchParams({ subject })}` };
+  if (type === "automation") return { page: "automation", automationId: id };
+  if (type === "skill") return { page: "skills" };
+  if (type === "file") return { page: "uploads" };
+  if (type === "setting") return { page: "settings" };
+  return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId }) };
+}
+
+/** Name, origin and matching text of a result. */
+export function Hit({ hit }: { hit: SearchHit }): JSX.Element {
+  const { type, title, snippet, role, userId = "", time, matchedBy } = hit;
+  const kind = role === undefined ? text.types[type] : text.messageOf(role === "agent" ? text.agent : nameOf(userId));
+  const when = Date.now() - Date.parse(time) < OLD_MS ? clockTime(Date.parse(time)) : dateOf(time);
+  return (
+    <span class="hit">
+      <span class="hit-title cut" dir="auto">
+        <Marked pieces={title} />
+      </span>{" "}
+      <span class="hit-facts cut">{[kind, when, ...(matchedBy === "meaning" ? [text.similar] : [])].join(" · ")}</span>{" "}
+      {snippet.length > 0 && (
+        <span class="hit-snippet" dir="auto">
+          <Marked pieces={snippet} />
+        </span>
+      )}
+    </span>
+  );
+}
+
+function Marked({ pieces }: { pieces: readonly MarkedText[] }): JSX.Element {
+  return <>{pieces.map((piece, index) => (piece.marked ? <mark key={index}>{piece.text}</mark> : piece.text))}</>;
+}

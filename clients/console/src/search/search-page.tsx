@@ -1,0 +1,146 @@
+import type { JSX } from "preact";
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import type { FacetCount, SearchType } from "../../../typescript/src/index.ts";
+import { all, PAGE as PROJECTS } from "../access/use-access.ts";
+import { agentTitle } from "../gateway/agents.ts";
+import { identity, may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { attempt } from "../page/problems.ts";
+import { route } from "../page/router.ts";
+import { PageFrame } from "../shell/page-frame.tsx";
+import { text as general } from "../texts/en.ts";
+import { number } from "../texts/format.ts";
+import { searchText as text } from "../texts/search-page.ts";
+import { Failure } from "../ui/failure.tsx";
+import { Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { FACETS, type Facet, LONGEST_QUERY, queryOf, readFilters, requestOf, type SearchFilters } from "./filters.ts";
+import { Hit, ICONS, keyOf, routeOf } from "./hit.tsx";
+import { type Search, useSearch } from "./use-search.ts";
+
+const PAGE = 20;
+const months = new Intl.DateTimeFormat("en", { month: "short", year: "numeric", timeZone: "UTC" });
+
+/** All results of a search, with filters. */
+export function SearchPage(): JSX.Element {
+  return (
+    <PageFrame title={text.title} back={{ page: "home" }}>
+      {identity.value !== null && <Searching />}
+    </PageFrame>
+  );
+}
+
+function Searching(): JSX.Element {
+  const [filters, setFilters] = useState(() => readFilters(location.search));
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    setFilters(readFilters(location.search));
+    field.current?.focus();
+  }, [route.value]);
+  const change = (changed: Partial<SearchFilters>) => {
+    const next = { ...filters, ...changed };
+    history.replaceState(null, "", location.pathname + queryOf(next));
+    setFilters(next);
+  };
+  const search = useSearch(requestOf(filters, PAGE));
+  const isFiltered = FACETS.some((facet) => filters[facet] !== "");
+  return (
+    <section class="search-page">
+      <input
+        ref={field}
+        class="input"
+        type="search"
+        dir="auto"
+        maxLength={LONGEST_QUERY}
+        aria-label={text.field}
+        placeholder={text.field}
+        value={filters.q}
+        onInput={({ currentTarget }) => change({ q: currentTarget.value })}
+      />
+      {(isFiltered || (search.page?.total ?? 0) > 0) && <Facets filters={filters} search={search} onChange={change} />}
+      {filters.q.trim() === "" ? <p class="soft">{text.hint}</p> : <Results search={search} />}
+      {isFiltered && search.page?.total === 0 && (
+        <button type="button" class="button" onClick={() => change({ ...readFilters(""), q: filters.q })}>
+          {text.clear}
+        </button>
+      )}
+    </section>
+  );
+}
+
+interface FacetsProperties {
+  readonly filters: SearchFilters;
+  readonly search: Search;
+  readonly onChange: (changed: Partial<SearchFilters>) => void;
+}
+
+function Facets({ filters, search, onChange }: FacetsProperties): JSX.Element {
+  const id = useId();
+  const projects = useLoaded(async () => (may("project:read") ? all(rest.projects.list({ limit: PROJECTS })) : []), []);
+  const names: Record<Facet, (value: string) => string> = {
+    type: (value) => text.types[value as SearchType] ?? value,
+    agentType: agentTitle,
+    projectId: (value) => projects.value?.find((project) => project.id === value)?.name ?? value,
+    userId: (value) => value,
+    month: (value) => months.format(new Date(`${value}-01`)),
+  };
+  return (
+    <div class="search-facets">
+      {FACETS.map((facet) => {
+        const chosen = filters[facet];
+        const counts: readonly FacetCount[] = search.page?.facets[facet] ?? [];
+        const isMissing = chosen !== "" && !counts.some(({ value }) => value === chosen);
+        const choices = isMissing ? [{ value: chosen, count: 0 }, ...counts] : counts;
+        if (choices.length === 0) return null;
+        return (
+          <div key={facet} class="field">
+            <label for={`${id}-${facet}`}>{text.facets[facet]}</label>
+            <select
+              id={`${id}-${facet}`}
+              class="input"
+              value={chosen}
+              onChange={({ currentTarget }) => onChange({ [facet]: currentTarget.value })}
+            >
+              <option value="">{text.any}</option>
+              {choices.map(({ value, count }) => (
+                <option key={value} value={value}>{`${names[facet](value)} (${number(count)})`}</option>
+              ))}
+            </select>
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+function Results({ search: { page, problem, isOutdated, retry, loadMore } }: { search: Search }): JSX.Element {
+  if (problem !== null) return <Failure message={problem} onRetry={retry} />;
+  if (page === null) return <Skeleton lines={6} />;
+  const summary = page.total === 0 ? general.nothingFound : text.results(page.total, page.truncated);
+  return (
+    <>
+      <p class="soft" role="status">
+        {page.complete ? summary : text.building}
+      </p>
+      {page.items.length > 0 && (
+        <ul class="card hits" aria-label={general.found} aria-busy={isOutdated}>
+          {page.items.map((hit) => (
+            <li key={keyOf(hit)}>
+              <Link to={routeOf(hit)}>
+                <Icon name={ICONS[hit.type]} />
+                <Hit hit={hit} />
+              </Link>
+            </li>
+          ))}
+        </ul>
+      )}
+      {page.nextCursor !== null && (
+        <button type="button" class="button" onClick={() => attempt(loadMore())}>
+          {text.more}
+        </button>
+      )}
+    </>
+  );
+}

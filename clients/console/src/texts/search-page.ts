@@ -1,0 +1,27 @@
+import { number } from "./format.ts";
+
+/** Texts of the search. */
+export const searchText = {
+  title: "Search",
+  field: "Words to find",
+  hint: 'Finds sessions, messages, files, skills, automations, settings and entries of the journal. Put "exact words" in quotes.',
+  allResults: "All results and filters",
+  results: (total: number, isMore: boolean) => `${number(total)}${isMore ? "+" : ""} ${total === 1 ? "result" : "results"}`,
+  building: "The index is being built. More results may follow.",
+  more: "Show more",
+  clear: "Remove the filters",
+  similar: "similar meaning",
+  agent: "the agent",
+  messageOf: (author: string) => `Message of ${author}`,
+  types: {
+    session: "Session",
+    message: "Message",
+    file: "File",
+    skill: "Skill",
+    automation: "Automation",
+    setting: "Setting",
+    entry: "Journal",
+  },
+  facets: { type: "Kind", agentType: "Agent", projectId: "Project", userId: "Person", month: "Month" },
+  any: "All",
+} as const;
