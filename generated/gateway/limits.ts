@@ -166,6 +166,10 @@ export const LIMITS = {
   stepUpTime: 900000,
   /** Time for which the response to a request with an `Idempotency-Key` is stored. In ms. */
   idempotencyTime: 86400000,
+  /** Maximum number of matches that a search ranks and counts. In matches. */
+  searchMatches: 1000,
+  /** Length of the beginning of a message or file that is searched. In characters. */
+  searchTextLength: 100000,
   /** Maximum number of entries in the token cache. In tokens. */
   tokenCacheSize: 10000,
   /** Maximum time for which a verified token is cached. In ms. */

@@ -139,6 +139,10 @@ import type {
   RoomPage,
   RoomParticipantPage,
   RoomPatch,
+  SearchPage,
+  SearchQuery,
+  SearchSuggestions,
+  SearchType,
   SentRoomEvent,
   Session,
   SessionId,
@@ -1256,6 +1260,54 @@ export interface SkillsResetInput {
 
 export type SkillsResetResult = { status: 200; body: Skill };
 
+export interface SearchFindInput {
+  q: SearchQuery;
+  /** Kind of the results. */
+  type?: SearchType;
+  /** Session whose name and messages are searched. */
+  sessionId?: SessionId;
+  /** Agent of the sessions and automations. */
+  agentType?: AgentType;
+  /** Project of the sessions and automations. */
+  projectId?: ProjectId;
+  /** User who wrote the message, created the resource, or caused the entry. */
+  userId?: UserId;
+  /** Earliest time of a result. */
+  from?: Instant;
+  /** Time before which the results lie. */
+  to?: Instant;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. */
+  meaning: boolean;
+}
+
+export type SearchFindResult = { status: 200; body: SearchPage };
+
+export interface SearchSuggestInput {
+  q: SearchQuery;
+  /** Kind of the results. */
+  type?: SearchType;
+  /** Session whose name and messages are searched. */
+  sessionId?: SessionId;
+  /** Agent of the sessions and automations. */
+  agentType?: AgentType;
+  /** Project of the sessions and automations. */
+  projectId?: ProjectId;
+  /** User who wrote the message, created the resource, or caused the entry. */
+  userId?: UserId;
+  /** Earliest time of a result. */
+  from?: Instant;
+  /** Time before which the results lie. */
+  to?: Instant;
+  /** Maximum number of suggestions. */
+  limit: number;
+}
+
+export type SearchSuggestResult = { status: 200; body: SearchSuggestions };
+
 export interface SignInProvidersListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   limit: number;
@@ -2368,6 +2420,18 @@ export interface SkillsOperations<Call> {
   readonly reset: (input: SkillsResetInput, call: Call) => Promise<SkillsResetResult>;
 }
 
+export interface SearchOperations<Call> {
+  /**
+   * Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
+   * results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
+   * searched. Results can move between pages if the data changes meanwhile.
+   */
+  readonly find: (input: SearchFindInput, call: Call) => Promise<SearchFindResult>;
+
+  /** Completes the last word of a query, from two characters on, by the words of the newest results. */
+  readonly suggest: (input: SearchSuggestInput, call: Call) => Promise<SearchSuggestResult>;
+}
+
 export interface SignInProvidersOperations<Call> {
   /** Lists the tenant's sign-in providers by name. */
   readonly list: (input: SignInProvidersListInput, call: Call) => Promise<SignInProvidersListResult>;
@@ -2654,6 +2718,7 @@ export interface Operations<Call> {
   readonly roles: RolesOperations<Call>;
   readonly jobs: JobsOperations<Call>;
   readonly skills: SkillsOperations<Call>;
+  readonly search: SearchOperations<Call>;
   readonly signInProviders: SignInProvidersOperations<Call>;
   readonly credentials: CredentialsOperations<Call>;
   readonly invitations: InvitationsOperations<Call>;

@@ -151,6 +151,8 @@ export declare const SkillsDisable_path: Validator;
 export declare const SkillsDisable_header: Validator;
 export declare const SkillsReset_path: Validator;
 export declare const SkillsReset_header: Validator;
+export declare const SearchFind_query: Validator;
+export declare const SearchSuggest_query: Validator;
 export declare const SignInProvidersList_query: Validator;
 export declare const SignInProvidersRead_path: Validator;
 export declare const SignInProvidersWrite_path: Validator;

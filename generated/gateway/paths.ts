@@ -105,6 +105,8 @@ export const PATHS = {
   "Skills.enable": "/api/v1/skills/{skillId}/enable",
   "Skills.disable": "/api/v1/skills/{skillId}/disable",
   "Skills.reset": "/api/v1/skills/{skillId}/reset",
+  "Search.find": "/api/v1/search",
+  "Search.suggest": "/api/v1/search/suggest",
   "SignInProviders.list": "/api/v1/sign-in-providers",
   "SignInProviders.read": "/api/v1/sign-in-providers/{name}",
   "SignInProviders.write": "/api/v1/sign-in-providers/{name}",

@@ -137,6 +137,11 @@ export const SCALARS = {
   RoomId: { pattern: "^[a-z0-9._-]*$", minLength: 1, maxLength: 64 },
   /** Display name of a room. */
   RoomName: { minLength: 1, maxLength: 200 },
+  /**
+   * Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+   * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+   */
+  SearchQuery: { minLength: 1, maxLength: 256 },
   /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
   SessionId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Display name of a session. */

@@ -61,6 +61,7 @@ import type {
   EventPage,
   EventTrigger,
   Events,
+  FacetCount,
   FailedTurn,
   FileBaseline,
   FileChanged,
@@ -112,6 +113,7 @@ import type {
   KeyRotation,
   LedgerEntry,
   LedgerPage,
+  MarkedText,
   Media,
   Member,
   MemberList,
@@ -170,6 +172,10 @@ import type {
   SandboxProvisioning,
   SandboxRemoved,
   ScheduleTrigger,
+  SearchFacets,
+  SearchHit,
+  SearchPage,
+  SearchSuggestions,
   SentRoomEvent,
   ServerInfo,
   ServerShutdown,
@@ -744,6 +750,14 @@ export function serializeSkillContent(value: SkillContent): string {
   return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"description\":" + JSON.stringify(value.description) + ",\"compatibility\":" + JSON.stringify(value.compatibility) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"enabled\":" + value.enabled + ",\"enabledBy\":\"" + value.enabledBy + "\",\"createdAt\":\"" + value.createdAt + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"updatedAt\":\"" + value.updatedAt + "\",\"text\":" + JSON.stringify(value.text) + ",\"files\":" + `[${value.files.map(serializeSkillFile).join(",")}]` + "}";
 }
 
+export function serializeSearchPage(value: SearchPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeSearchHit).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"total\":" + jsonNumber(value.total) + ",\"truncated\":" + value.truncated + ",\"facets\":" + serializeSearchFacets(value.facets) + ",\"complete\":" + value.complete + "}";
+}
+
+export function serializeSearchSuggestions(value: SearchSuggestions): string {
+  return "{\"items\":" + (JSON.stringify(value.items) ?? "null") + ",\"complete\":" + value.complete + "}";
+}
+
 export function serializeSignInProviderPage(value: SignInProviderPage): string {
   return "{\"items\":" + `[${value.items.map(serializeSignInProvider).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
@@ -1225,6 +1239,22 @@ export function serializeSkillFile(value: SkillFile): string {
   return "{\"path\":" + JSON.stringify(value.path) + ",\"size\":" + jsonNumber(value.size) + "}";
 }
 
+export function serializeSearchHit(value: SearchHit): string {
+  let json = "{\"type\":\"" + value.type + "\",\"subject\":" + JSON.stringify(value.subject) + ",\"title\":" + `[${value.title.map(serializeMarkedText).join(",")}]` + ",\"snippet\":" + `[${value.snippet.map(serializeMarkedText).join(",")}]` + ",\"matchedBy\":\"" + value.matchedBy + "\",\"time\":\"" + value.time + "\"";
+  if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
+  if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
+  if (value.seq !== undefined) json += ",\"seq\":" + jsonNumber(value.seq);
+  if (value.role !== undefined) json += ",\"role\":\"" + value.role + "\"";
+  if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
+  if (value.projectId !== undefined) json += ",\"projectId\":\"" + value.projectId + "\"";
+  if (value.userId !== undefined) json += ",\"userId\":" + JSON.stringify(value.userId);
+  return json + "}";
+}
+
+export function serializeSearchFacets(value: SearchFacets): string {
+  return "{\"type\":" + `[${value.type.map(serializeFacetCount).join(",")}]` + ",\"agentType\":" + `[${value.agentType.map(serializeFacetCount).join(",")}]` + ",\"projectId\":" + `[${value.projectId.map(serializeFacetCount).join(",")}]` + ",\"userId\":" + `[${value.userId.map(serializeFacetCount).join(",")}]` + ",\"month\":" + `[${value.month.map(serializeFacetCount).join(",")}]` + "}";
+}
+
 export function serializeUnreadableSecret(value: UnreadableSecret): string {
   return "{\"tenantId\":" + JSON.stringify(value.tenantId) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"message\":" + JSON.stringify(value.message) + "}";
 }
@@ -1385,6 +1415,14 @@ export function serializeAgentPricing(value: AgentPricing): string {
 
 export function serializeRoomHistory(value: RoomHistory): string {
   return "{\"enabled\":" + value.enabled + ",\"limit\":" + jsonNumber(value.limit) + "}";
+}
+
+export function serializeMarkedText(value: MarkedText): string {
+  return "{\"text\":" + JSON.stringify(value.text) + ",\"marked\":" + value.marked + "}";
+}
+
+export function serializeFacetCount(value: FacetCount): string {
+  return "{\"value\":" + JSON.stringify(value.value) + ",\"count\":" + jsonNumber(value.count) + "}";
 }
 
 export function serializeSpendingLimit(value: SpendingLimit): string {

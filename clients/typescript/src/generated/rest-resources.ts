@@ -152,6 +152,11 @@ import type {
   RoomParticipantPage,
   RoomPatch,
   RoomSummary,
+  SearchHit,
+  SearchPage,
+  SearchQuery,
+  SearchSuggestions,
+  SearchType,
   SentRoomEvent,
   Session,
   SessionActivity,
@@ -1063,6 +1068,50 @@ export interface SkillsResetParams {
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
+}
+
+export interface SearchFindParams {
+  readonly q: SearchQuery;
+  /** Kind of the results. */
+  readonly type?: SearchType;
+  /** Session whose name and messages are searched. */
+  readonly sessionId?: SessionId;
+  /** Agent of the sessions and automations. */
+  readonly agentType?: AgentType;
+  /** Project of the sessions and automations. */
+  readonly projectId?: ProjectId;
+  /** User who wrote the message, created the resource, or caused the entry. */
+  readonly userId?: UserId;
+  /** Earliest time of a result. */
+  readonly from?: Instant;
+  /** Time before which the results lie. */
+  readonly to?: Instant;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. */
+  readonly meaning?: boolean;
+}
+
+export interface SearchSuggestParams {
+  readonly q: SearchQuery;
+  /** Kind of the results. */
+  readonly type?: SearchType;
+  /** Session whose name and messages are searched. */
+  readonly sessionId?: SessionId;
+  /** Agent of the sessions and automations. */
+  readonly agentType?: AgentType;
+  /** Project of the sessions and automations. */
+  readonly projectId?: ProjectId;
+  /** User who wrote the message, created the resource, or caused the entry. */
+  readonly userId?: UserId;
+  /** Earliest time of a result. */
+  readonly from?: Instant;
+  /** Time before which the results lie. */
+  readonly to?: Instant;
+  /** Maximum number of suggestions. */
+  readonly limit?: number;
 }
 
 export interface SignInProvidersListParams {
@@ -2713,6 +2762,34 @@ export class SkillsRest {
   }
 }
 
+export class SearchRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
+   * results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
+   * searched. Results can move between pages if the data changes meanwhile.
+   *
+   * Requires `session:read`. `GET /api/v1/search`.
+   */
+  find(input: SearchFindParams, options?: RequestOptions): RestPages<SearchPage, SearchHit> {
+    return this.#rest.pages<SearchPage, SearchHit>({"method":"GET","path":"/api/v1/search","body":"json","query":["q","type","sessionId","agentType","projectId","userId","from","to","limit","cursor","meaning"]}, input, options);
+  }
+
+  /**
+   * Completes the last word of a query, from two characters on, by the words of the newest results.
+   *
+   * Requires `session:read`. `GET /api/v1/search/suggest`.
+   */
+  suggest(input: SearchSuggestParams, options?: RequestOptions): Promise<Answer<SearchSuggestions>> {
+    return this.#rest.request<SearchSuggestions>({"method":"GET","path":"/api/v1/search/suggest","body":"json","query":["q","type","sessionId","agentType","projectId","userId","from","to","limit"]}, input, options);
+  }
+}
+
 export class SignInProvidersRest {
   readonly #rest: RestCaller;
 
@@ -3426,6 +3503,7 @@ export class RestResources {
   readonly roles: RolesRest;
   readonly jobs: JobsRest;
   readonly skills: SkillsRest;
+  readonly search: SearchRest;
   readonly signInProviders: SignInProvidersRest;
   readonly credentials: CredentialsRest;
   readonly invitations: InvitationsRest;
@@ -3461,6 +3539,7 @@ export class RestResources {
     this.roles = new RolesRest(rest);
     this.jobs = new JobsRest(rest);
     this.skills = new SkillsRest(rest);
+    this.search = new SearchRest(rest);
     this.signInProviders = new SignInProvidersRest(rest);
     this.credentials = new CredentialsRest(rest);
     this.invitations = new InvitationsRest(rest);

@@ -1210,6 +1210,14 @@ export interface Events {
   hasMore: boolean;
 }
 
+/** Number of results that have a value. */
+export interface FacetCount {
+  /** Value of the field. */
+  value: string;
+  /** Number of the results. */
+  count: Count;
+}
+
 /** A turn that failed. */
 export interface FailedTurn {
   turnId: TurnId;
@@ -2547,6 +2555,14 @@ export interface ManageMembers {
   customRole?: RoleName;
 }
 
+/** A piece of a text. Joined, the pieces are plain text, which clients have to escape. */
+export interface MarkedText {
+  /** Characters of the piece. */
+  text: string;
+  /** Whether the piece matches a word of the query. */
+  marked: boolean;
+}
+
 /**
  * An image, a sound or another file that an agent shows or a user sends. The content is in `data` or, if it is too
  * large for an event, can be downloaded from `url`. Without content it is a link to a file of the workspace (`path`) or
@@ -3875,6 +3891,79 @@ export interface ScheduleTrigger {
   /** Time zone of the pattern. */
   timeZone: TimeZone;
 }
+
+/** Numbers of the results by the values of their fields. Each list has the 20 most frequent values, the most frequent first. */
+export interface SearchFacets {
+  /** Kinds of the results. */
+  type: FacetCount[];
+  /** Agents of the sessions and automations. */
+  agentType: FacetCount[];
+  /** Projects of the sessions and automations. */
+  projectId: FacetCount[];
+  /** Users who wrote, created or caused the results. */
+  userId: FacetCount[];
+  /** Months in UTC, for example `2026-01`. */
+  month: FacetCount[];
+}
+
+/** A search result. */
+export interface SearchHit {
+  type: SearchType;
+  /** Path of the resource, as in the journal: for example `sessions/{sessionId}`, `files/{fileId}` or `settings/{key}`. */
+  subject: string;
+  /** Name of the resource. For a message, the name of its session; for an entry, its type. */
+  title: MarkedText[];
+  /** Part of the text around the matches, in one line. An ellipsis stands for omitted text. Empty if the resource has only a name. */
+  snippet: MarkedText[];
+  /** Cause of the match: the words of the query, or only a similar meaning. */
+  matchedBy: "words" | "meaning";
+  /** Time of the message or entry, of the creation of a session or file, or of the last change of other resources. */
+  time: Instant;
+  /** Session of a result of the type `session` or `message`. */
+  sessionId?: SessionId;
+  /** Turn of a message. */
+  turnId?: TurnId;
+  /** For a message, the `seq` of its event. For an entry, its `sequence`. */
+  seq?: Seq;
+  /** Author of a message. */
+  role?: "user" | "agent";
+  agentType?: AgentType;
+  projectId?: ProjectId;
+  /** User who wrote the message, created the resource, or caused the entry. */
+  userId?: UserId;
+}
+
+/** A page of search results, the best first. */
+export interface SearchPage {
+  /** Items of this page. */
+  items: SearchHit[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+  /** Number of results on all pages, at most `searchMatches`. */
+  total: Count;
+  /** Whether there are more matches than `total`. Only the newest are ranked and counted; use filters to reach the others. */
+  truncated: boolean;
+  facets: SearchFacets;
+  /** False while the index lacks some data, for example because it is being built. Repeat the request to get more results. */
+  complete: boolean;
+}
+
+/**
+ * Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+ * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+ */
+export type SearchQuery = string;
+
+/** Completions of a query. */
+export interface SearchSuggestions {
+  /** Queries whose last word is completed, the most frequent first. Each of them has results. */
+  items: string[];
+  /** False while the index lacks some data. */
+  complete: boolean;
+}
+
+/** Kind of a search result. */
+export type SearchType = "session" | "message" | "file" | "skill" | "automation" | "setting" | "entry";
 
 /** Position of an event that was sent to a room. */
 export interface SentRoomEvent {

@@ -234,6 +234,12 @@ STEP_UP_TIME: Final = 900000
 IDEMPOTENCY_TIME: Final = 86400000
 """Time for which the response to a request with an `Idempotency-Key` is stored. In ms."""
 
+SEARCH_MATCHES: Final = 1000
+"""Maximum number of matches that a search ranks and counts. In matches."""
+
+SEARCH_TEXT_LENGTH: Final = 100000
+"""Length of the beginning of a message or file that is searched. In characters."""
+
 TOKEN_CACHE_SIZE: Final = 10000
 """Maximum number of entries in the token cache. In tokens."""
 

@@ -184,6 +184,11 @@ from .types import (
     RoomSubscriptions,
     RoomSummary,
     RoomVisibility,
+    SearchHit,
+    SearchPage,
+    SearchQuery,
+    SearchSuggestions,
+    SearchType,
     SentRoomEvent,
     Session,
     SessionActivity,
@@ -4459,6 +4464,158 @@ class SkillsOperations:
         return body
 
 
+class SearchOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def find(
+        self,
+        *,
+        q: SearchQuery,
+        type: Optional[SearchType] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        meaning: Optional[bool] = None,
+    ) -> SearchPage:
+        """Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
+        results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
+        searched. Results can move between pages if the data changes meanwhile.
+
+        `GET /api/v1/search`. Requires `session:read`.
+
+        Arguments:
+
+        - type: Kind of the results.
+        - session_id: Session whose name and messages are searched.
+        - agent_type: Agent of the sessions and automations.
+        - project_id: Project of the sessions and automations.
+        - user_id: User who wrote the message, created the resource, or caused the entry.
+        - from_: Earliest time of a result.
+        - to: Time before which the results lie.
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - meaning: Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/search",
+            query=gathered(
+                {
+                    "q": q,
+                },
+                {
+                    "type": type,
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                    "limit": limit,
+                    "cursor": cursor,
+                    "meaning": meaning,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SearchPage = answer.body
+        return body
+
+    def find_all(
+        self,
+        *,
+        q: SearchQuery,
+        type: Optional[SearchType] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        limit: Optional[int] = None,
+        meaning: Optional[bool] = None,
+    ) -> AsyncIterator[SearchHit]:
+        """Iterates over all items of `find` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/search",
+            query=gathered(
+                {
+                    "q": q,
+                },
+                {
+                    "type": type,
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                    "limit": limit,
+                    "meaning": meaning,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def suggest(
+        self,
+        *,
+        q: SearchQuery,
+        type: Optional[SearchType] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        limit: Optional[int] = None,
+    ) -> SearchSuggestions:
+        """Completes the last word of a query, from two characters on, by the words of the newest results.
+
+        `GET /api/v1/search/suggest`. Requires `session:read`.
+
+        Arguments:
+
+        - type: Kind of the results.
+        - session_id: Session whose name and messages are searched.
+        - agent_type: Agent of the sessions and automations.
+        - project_id: Project of the sessions and automations.
+        - user_id: User who wrote the message, created the resource, or caused the entry.
+        - from_: Earliest time of a result.
+        - to: Time before which the results lie.
+        - limit: Maximum number of suggestions.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/search/suggest",
+            query=gathered(
+                {
+                    "q": q,
+                },
+                {
+                    "type": type,
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                    "limit": limit,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SearchSuggestions = answer.body
+        return body
+
+
 class SignInProvidersOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -6960,6 +7117,7 @@ class GatewayOperations:
         self.roles = RolesOperations(requester)
         self.jobs = JobsOperations(requester)
         self.skills = SkillsOperations(requester)
+        self.search = SearchOperations(requester)
         self.sign_in_providers = SignInProvidersOperations(requester)
         self.credentials = CredentialsOperations(requester)
         self.invitations = InvitationsOperations(requester)

@@ -2769,6 +2769,15 @@ class Events(TypedDict):
     """True if the log has events after the last one of this page."""
 
 
+class FacetCount(TypedDict):
+    """Number of results that have a value."""
+
+    value: str
+    """Value of the field."""
+    count: Count
+    """Number of the results."""
+
+
 class FileContent(TypedDict):
     """Reply to `read_file` and `file_at_iteration`."""
 
@@ -3690,6 +3699,15 @@ class ManageMembers(TypedDict):
     """Role to assign. `add` and `set_role` require either `role` or `customRole`."""
     customRole: NotRequired[RoleName]
     """Role of the tenant's own to assign, in place of `role`. The caller must have all of its permissions."""
+
+
+class MarkedText(TypedDict):
+    """A piece of a text. Joined, the pieces are plain text, which clients have to escape."""
+
+    text: str
+    """Characters of the piece."""
+    marked: bool
+    """Whether the piece matches a word of the query."""
 
 
 class Member(TypedDict):
@@ -4668,6 +4686,92 @@ class RunTurn(TypedDict):
     """
     attachments: NotRequired[list[Attachment]]
     """Files to send with the prompt."""
+
+
+class SearchFacets(TypedDict):
+    """Numbers of the results by the values of their fields. Each list has the 20 most frequent values, the most frequent first."""
+
+    type: list[FacetCount]
+    """Kinds of the results."""
+    agentType: list[FacetCount]
+    """Agents of the sessions and automations."""
+    projectId: list[FacetCount]
+    """Projects of the sessions and automations."""
+    userId: list[FacetCount]
+    """Users who wrote, created or caused the results."""
+    month: list[FacetCount]
+    """Months in UTC, for example `2026-01`."""
+
+
+SearchType: TypeAlias = Literal[
+    "session",
+    "message",
+    "file",
+    "skill",
+    "automation",
+    "setting",
+    "entry",
+]
+"""Kind of a search result."""
+
+
+class SearchHit(TypedDict):
+    """A search result."""
+
+    type: SearchType
+    subject: str
+    """Path of the resource, as in the journal: for example `sessions/{sessionId}`, `files/{fileId}` or `settings/{key}`."""
+    title: list[MarkedText]
+    """Name of the resource. For a message, the name of its session; for an entry, its type."""
+    snippet: list[MarkedText]
+    """Part of the text around the matches, in one line. An ellipsis stands for omitted text. Empty if the resource has only a name."""
+    matchedBy: Literal["words", "meaning"]
+    """Cause of the match: the words of the query, or only a similar meaning."""
+    time: Instant
+    """Time of the message or entry, of the creation of a session or file, or of the last change of other resources."""
+    sessionId: NotRequired[SessionId]
+    """Session of a result of the type `session` or `message`."""
+    turnId: NotRequired[TurnId]
+    """Turn of a message."""
+    seq: NotRequired[Seq]
+    """For a message, the `seq` of its event. For an entry, its `sequence`."""
+    role: NotRequired[Literal["user", "agent"]]
+    """Author of a message."""
+    agentType: NotRequired[AgentType]
+    projectId: NotRequired[ProjectId]
+    userId: NotRequired[UserId]
+    """User who wrote the message, created the resource, or caused the entry."""
+
+
+class SearchPage(TypedDict):
+    """A page of search results, the best first."""
+
+    items: list[SearchHit]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+    total: Count
+    """Number of results on all pages, at most `searchMatches`."""
+    truncated: bool
+    """Whether there are more matches than `total`. Only the newest are ranked and counted; use filters to reach the others."""
+    facets: SearchFacets
+    complete: bool
+    """False while the index lacks some data, for example because it is being built. Repeat the request to get more results."""
+
+
+SearchQuery: TypeAlias = str
+"""Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+"""
+
+
+class SearchSuggestions(TypedDict):
+    """Completions of a query."""
+
+    items: list[str]
+    """Queries whose last word is completed, the most frequent first. Each of them has results."""
+    complete: bool
+    """False while the index lacks some data."""
 
 
 class SentRoomEvent(TypedDict):

@@ -1,0 +1,76 @@
+import { randomUUID } from "node:crypto";
+import { DatabasePool } from "../../server/storage/database-pool.ts";
+import type { Layout } from "../../server/storage/layout.ts";
+import { createSession } from "../../server/storage/session-database.ts";
+import { seededRandom } from "../../server/testing/seeded-random.ts";
+
+/** The most frequent words, in their order. */
+const COMMON = "the of and to a in is that for it with this file error test function request deploy server value".split(" ");
+const SYLLABLES = "ba con de ex fi ga hu in jo ka le ment no or pre qui re st tion un ve wa xy yo za".split(" ");
+const CHINESE = "数据 搜索 文件 服务器 错误 测试 请求 用户 配置 部署".split(" ");
+const WORDS = 100_000;
+const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
+const BEGINNING = Date.UTC(2025, 0);
+
+/** Queries for the texts: common and rare words, beginnings, inner parts, code, Chinese, a phrase, and filters. */
+export const QUERIES: readonly string[] = [
+  "q=the",
+  "q=a",
+  "q=th",
+  "q=depl",
+  "q=ploy",
+  `q=${wordAt(5000)}`,
+  "q=error+in+the+test+fi",
+  `q=the+${wordAt(20_000)}`,
+  "q=%22server+error%22",
+  "q=readFile",
+  "q=服务器",
+  "q=数",
+  "q=the&userId=user7",
+  "q=error&from=2025-02-01T00:00:00.000Z&to=2025-03-01T00:00:00.000Z",
+];
+
+/** Writes sessions whose messages have 55 words on average, with the frequencies of Zipf's law, some code, and 4 % Chinese. */
+export function writeConversations(layout: Layout, tenantId: string, sessions: number, messages: number): void {
+  const random = seededRandom(21);
+  const word = () => wordAt(Math.floor(WORDS ** (random(1_000_000) / 1_000_000)) - 1);
+  const token = () => (random(30) === 0 ? `${word()}.read${word().replace(/^./, (letter) => letter.toUpperCase())}()` : word());
+  const textOf = () => {
+    const length = 10 + random(90);
+    return random(25) === 0
+      ? Array.from({ length }, () => CHINESE[random(CHINESE.length)]).join("")
+      : Array.from({ length }, token).join(" ");
+  };
+  const pool = new DatabasePool({ layout, capacity: 4, readonly: false });
+  for (let session = 0; session < sessions; session++) {
+    const [sessionId, epoch, userId] = [randomUUID(), randomUUID(), `user${random(50)}`];
+    const time = BEGINNING + Math.floor((YEAR_MS * session) / sessions);
+    const sql = `INSERT INTO sessions (id, name, agent_type, metadata, created_by, created_at, updated_at, epoch, last_seq)
+      VALUES (?, ?, 'echo', '{}', ?, ?, ?, ?, ?)`;
+    pool
+      .get({ kind: "registry", tenantId })
+      .statement(sql)
+      .run(sessionId, `${word()} ${word()} ${word()}`, userId, time, time, epoch, messages);
+    const log = pool.get({ kind: "session", sessionId });
+    log.transaction(() => {
+      createSession(log, sessionId, tenantId, epoch);
+      log.statement("UPDATE session SET last_seq = ?").run(messages);
+      let turnId = "";
+      for (let seq = 1; seq <= messages; seq++) {
+        const isPrompt = seq % 2 === 1;
+        if (isPrompt) turnId = randomUUID();
+        const event = isPrompt ? { type: "turn_started", text: textOf(), userId } : { type: "turn_complete", finalText: textOf() };
+        log
+          .statement("INSERT INTO events VALUES (?, ?, ?)")
+          .run(seq, event.type, JSON.stringify({ ...event, sessionId, seq, ts: time + seq, turnId }));
+        log.statement("INSERT INTO said VALUES (?)").run(seq);
+      }
+    });
+  }
+  pool.close();
+}
+
+function wordAt(rank: number): string {
+  const digits = [...rank.toString(SYLLABLES.length)].reverse();
+  return COMMON[rank] ?? digits.map((digit) => SYLLABLES[Number.parseInt(digit, SYLLABLES.length)]).join("");
+}
