@@ -20,6 +20,8 @@ const FIELDS: Field[] = everywhere(({ standalone }) => standalone.keys()).flatMa
 const NOT_SENT = [
   ...["AgentsFile", "PeerMessage", "FromAgentHost", "ToAgentHost"],
   ...["AcpErrorData", "AcpPromptResultMeta", "AcpRequestMeta", "AcpSessionMeta", "AcpUpdateMeta"],
+  // Imports limit the size of each entry.
+  "Archive",
 ];
 
 const nameOf = ({ spec, type, pointer }: Field) => `${spec.name} ${type}${pointer}`;
@@ -156,6 +158,7 @@ test("of a few fields the size is counted as JSON", () => {
     ["gateway ConfigBatchParams/operations/0/value", MIB],
     ["gateway ConfigBatchParams/operations/1/value", MIB],
     ["gateway AcpNewSessionMeta/metadata", 16384],
+    ["gateway Archive/sessions/0/metadata", 16384],
     ["gateway NewSession/metadata", 16384],
     ["gateway SessionPatch/metadata", 16384],
     ["gateway NewDevice/capabilities", 16384],

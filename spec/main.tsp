@@ -24,6 +24,7 @@ import "./gateway/agent-start-events.tsp";
 import "./gateway/data-events.tsp";
 import "./gateway/agents.tsp";
 import "./gateway/agent-host.tsp";
+import "./gateway/archive.tsp";
 import "./gateway/notifications.tsp";
 import "./gateway/rooms.tsp";
 import "./gateway/invitations/entries.tsp";
@@ -64,6 +65,7 @@ import "./rest/billing.tsp";
 import "./rest/automations.tsp";
 import "./rest/automation-runs.tsp";
 import "./rest/automation-steps.tsp";
+import "./rest/transfers.tsp";
 import "./rest/github.tsp";
 import "./rest/operations.tsp";
 import "./acp/acp.tsp";
@@ -92,6 +94,7 @@ import "./requirements/access.tsp";
 import "./requirements/journal.tsp";
 import "./requirements/automations.tsp";
 import "./requirements/jobs.tsp";
+import "./requirements/transfers.tsp";
 import "./requirements/webhooks.tsp";
 import "./requirements/rooms.tsp";
 import "./requirements/notifications.tsp";
@@ -110,6 +113,7 @@ using TypeSpec.JsonSchema;
 @tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required." })
 @tagMetadata("Invitations", #{ description: "Invitations to become a member of the tenant." })
 @tagMetadata("Jobs", #{ description: "Work that the gateway does in the background." })
+@tagMetadata("Export and import", #{ description: "Archives of a tenant or of sessions, and conversations from other products." })
 @tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns." })
 @tagMetadata("Credentials", #{ description: "Keys, tokens and passwords for agents and integrations." })
 @tagMetadata("Sign-in providers", #{ description: "Providers at which the people of a company sign in." })

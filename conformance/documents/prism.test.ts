@@ -92,6 +92,11 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
   form.append("file", new Blob(["Ada"], { type: "text/plain" }), "names.txt");
   const uploaded = await fetch(`${gateway}/api/v1/files`, { method: "POST", body: form, headers: { authorization: "Bearer anyone" } });
   const { id: fileId } = (await uploaded.json()) as { id: string };
+  for (const [kind, body] of Object.entries({ export: { what: "sessions" }, import: { fileId } })) {
+    const { body: begun } = await rest.expect(201, `POST /api/v1/${kind}s`, [], { body });
+    await rest.expect(200, `GET /api/v1/${kind}s`);
+    for (const part of ["", "/problems"]) await rest.expect(200, `GET /api/v1/${kind}s/{${kind}Id}${part}`, [String(begun["id"])]);
+  }
   await rest.expect(200, "GET /api/v1/files");
   await rest.expect(200, `GET ${FILE}`, [fileId]);
   await rest.expect(200, `GET ${FILE}/content`, [fileId]);

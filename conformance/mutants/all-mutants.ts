@@ -19,6 +19,7 @@ import { REST_MUTANTS } from "./rest-mutants.ts";
 import { ROOM_MUTANTS } from "./room-mutants.ts";
 import { SEARCH_MUTANTS } from "./search-mutants.ts";
 import { SESSION_MUTANTS } from "./session-mutants.ts";
+import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
 import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
 import { WEBHOOK_MUTANTS } from "./webhook-mutants.ts";
@@ -37,6 +38,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ACCESS_MUTANTS,
   ...BILLING_MUTANTS,
   ...SEARCH_MUTANTS,
+  ...TRANSFER_MUTANTS,
   ...JOB_MUTANTS,
   ...JOURNAL_MUTANTS,
   ...WEBHOOK_MUTANTS,

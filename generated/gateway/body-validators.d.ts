@@ -45,6 +45,8 @@ export declare const AutomationsCreate_body: Validator;
 export declare const AutomationsPreview_body: Validator;
 export declare const AutomationsUpdate_body: Validator;
 export declare const AutomationRunStepsDecide_body: Validator;
+export declare const ExportsCreate_body: Validator;
+export declare const ImportsCreate_body: Validator;
 export declare const GithubCreateIssue_body: Validator;
 export declare const GithubComment_body: Validator;
 export declare const GithubCreatePullRequest_body: Validator;

@@ -5,6 +5,7 @@ import type { JournalData } from "./types.ts";
 /** Types of the entries of a journal. */
 export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "session.created",
+  "session.imported",
   "session.updated",
   "session.archived",
   "session.unarchived",
@@ -99,6 +100,12 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "configuration.deleted",
   "configuration.skipped",
   "access.denied",
+  "export.created",
+  "export.completed",
+  "export.failed",
+  "import.created",
+  "import.completed",
+  "import.failed",
   "job.dead",
   "job.cancelled",
   "job.retried",

@@ -158,6 +158,24 @@ export const LIMITS = {
   ownRoles: 100,
   /** Maximum number of members with spending limits of their own. In members. */
   memberLimits: 1000,
+  /** Maximum number of entries in an exported or imported archive. In entries. */
+  archiveEntries: 500000,
+  /** Maximum size of an entry of an archive before compression. In bytes. */
+  archiveEntryBytes: 4000000000,
+  /** Maximum total size of the entries of an archive before compression. In bytes. */
+  archiveBytes: 53687091200,
+  /** Maximum factor by which an archive, or one of its entries, exceeds its compressed size. Applies above 1 MiB. In times. */
+  archiveRatio: 200,
+  /** Maximum number of sessions or conversations in an archive, and of the lines in each of its other lists. In items. */
+  archiveItems: 100000,
+  /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes. */
+  archiveJsonBytes: 67108864,
+  /** Time for which the archive of an export is kept. In ms. */
+  exportTime: 604800000,
+  /** Maximum number of exports and imports of a member that have not ended. In jobs. */
+  openTransfers: 10,
+  /** Maximum number of problems that are stored for an export or import. Further ones are only counted. In problems. */
+  transferProblems: 10000,
   /** Maximum number of webhooks of a tenant. In webhooks. */
   webhooks: 100,
   /** Maximum number of invitations to a tenant that can be accepted. In invitations. */

@@ -41,6 +41,8 @@ import type {
   EntryOrder,
   Epoch,
   EventPage,
+  Export,
+  ExportPage,
   FileContents,
   FileId,
   FileIterationPage,
@@ -61,6 +63,8 @@ import type {
   Guidance,
   Health,
   Identity,
+  Import,
+  ImportPage,
   InboxChange,
   InboxEntry,
   InboxItemId,
@@ -91,11 +95,13 @@ import type {
   NewAutomation,
   NewCredential,
   NewDevice,
+  NewExport,
   NewFileLink,
   NewGithubComment,
   NewGithubIssue,
   NewGithubPullRequest,
   NewGrant,
+  NewImport,
   NewIntegration,
   NewInvitation,
   NewKeyRotation,
@@ -160,6 +166,7 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  TransferProblemPage,
   TriggerPreview,
   TurnId,
   TurnQueue,
@@ -1766,6 +1773,80 @@ export interface AutomationRunStepsDecideInput {
 
 export type AutomationRunStepsDecideResult = { status: 200; body: RecordedRun };
 
+export interface ExportsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type ExportsListResult = { status: 200; body: ExportPage };
+
+export interface ExportsCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewExport;
+}
+
+export type ExportsCreateResult = { status: 201; body: Export; headers: { location: string; etag: string } };
+
+export interface ExportsReadInput {
+  exportId: JobId;
+}
+
+export type ExportsReadResult = { status: 200; body: Export; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface ExportsProblemsInput {
+  exportId: JobId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type ExportsProblemsResult = { status: 200; body: TransferProblemPage };
+
+export interface ImportsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type ImportsListResult = { status: 200; body: ImportPage };
+
+export interface ImportsCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<NewImport, "dryRun" | "copyExisting">;
+}
+
+export type ImportsCreateResult = { status: 201; body: Import; headers: { location: string; etag: string } };
+
+export interface ImportsReadInput {
+  importId: JobId;
+}
+
+export type ImportsReadResult = { status: 200; body: Import; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface ImportsProblemsInput {
+  importId: JobId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type ImportsProblemsResult = { status: 200; body: TransferProblemPage };
+
 export interface GithubRepositoriesInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   limit: number;
@@ -2637,6 +2718,42 @@ export interface AutomationRunStepsOperations<Call> {
   readonly decide: (input: AutomationRunStepsDecideInput, call: Call) => Promise<AutomationRunStepsDecideResult>;
 }
 
+export interface ExportsOperations<Call> {
+  /** Lists the exports of the caller, newest first. */
+  readonly list: (input: ExportsListInput, call: Call) => Promise<ExportsListResult>;
+
+  /**
+   * Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
+   * and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
+   */
+  readonly create: (input: ExportsCreateInput, call: Call) => Promise<ExportsCreateResult>;
+
+  /** Returns an export with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user. */
+  readonly read: (input: ExportsReadInput, call: Call) => Promise<ExportsReadResult>;
+
+  /** Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done. */
+  readonly problems: (input: ExportsProblemsInput, call: Call) => Promise<ExportsProblemsResult>;
+}
+
+export interface ImportsOperations<Call> {
+  /** Lists the imports of the caller, newest first. */
+  readonly list: (input: ImportsListInput, call: Call) => Promise<ImportsListResult>;
+
+  /**
+   * Starts the import of an uploaded file. It adds what the tenant lacks and replaces nothing. Each item requires the permissions of the
+   * request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
+   * of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
+   * imports that have not ended.
+   */
+  readonly create: (input: ImportsCreateInput, call: Call) => Promise<ImportsCreateResult>;
+
+  /** Returns an import with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user. */
+  readonly read: (input: ImportsReadInput, call: Call) => Promise<ImportsReadResult>;
+
+  /** Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done. */
+  readonly problems: (input: ImportsProblemsInput, call: Call) => Promise<ImportsProblemsResult>;
+}
+
 export interface GithubOperations<Call> {
   /** Lists the repositories that the tenant's token has access to, those with the latest pushes first. */
   readonly repositories: (input: GithubRepositoriesInput, call: Call) => Promise<GithubRepositoriesResult>;
@@ -2728,6 +2845,8 @@ export interface Operations<Call> {
   readonly automations: AutomationsOperations<Call>;
   readonly automationRuns: AutomationRunsOperations<Call>;
   readonly automationRunSteps: AutomationRunStepsOperations<Call>;
+  readonly exports: ExportsOperations<Call>;
+  readonly imports: ImportsOperations<Call>;
   readonly github: GithubOperations<Call>;
   readonly checkouts: CheckoutsOperations<Call>;
   readonly operations: OperationsOperations<Call>;

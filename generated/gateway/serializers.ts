@@ -24,6 +24,7 @@ import type {
   ApiKeyWithSecret,
   ApprovalResolved,
   ApprovalStep,
+  ArchivedMember,
   AuditEntry,
   AuditPage,
   Authenticated,
@@ -61,6 +62,8 @@ import type {
   EventPage,
   EventTrigger,
   Events,
+  Export,
+  ExportPage,
   FacetCount,
   FailedTurn,
   FileBaseline,
@@ -94,6 +97,9 @@ import type {
   HistoryMessage,
   HistoryToolCall,
   Identity,
+  Import,
+  ImportPage,
+  ImportReport,
   InboxChange,
   InboxChanged,
   InboxEntry,
@@ -123,6 +129,7 @@ import type {
   NotificationChannels,
   NotificationSettings,
   NotificationTestResult,
+  OmittedParts,
   PatchOperation,
   PendingRequest,
   PermissionOption,
@@ -226,6 +233,10 @@ import type {
   ToolError,
   ToolLocation,
   ToolResult,
+  TransferCount,
+  TransferProblem,
+  TransferProblemPage,
+  TransferReport,
   Triggered,
   TurnComplete,
   TurnError,
@@ -912,6 +923,39 @@ export function serializeRecordedRunPage(value: RecordedRunPage): string {
   return "{\"items\":" + `[${value.items.map(serializeRecordedRun).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
+export function serializeExportPage(value: ExportPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeExport).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeExport(value: Export): string {
+  let json = "{\"id\":\"" + value.id + "\",\"state\":\"" + value.state + "\",\"progress\":" + jsonNumber(value.progress) + ",\"createdAt\":\"" + value.createdAt + "\",\"what\":\"" + value.what + "\"";
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.error !== undefined) json += ",\"error\":" + JSON.stringify(value.error);
+  if (value.endedAt !== undefined) json += ",\"endedAt\":\"" + value.endedAt + "\"";
+  if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
+  if (value.file !== undefined) json += ",\"file\":" + serializeUploadedFile(value.file);
+  if (value.expiresAt !== undefined) json += ",\"expiresAt\":\"" + value.expiresAt + "\"";
+  if (value.report !== undefined) json += ",\"report\":" + serializeTransferReport(value.report);
+  return json + "}";
+}
+
+export function serializeTransferProblemPage(value: TransferProblemPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeTransferProblem).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeImportPage(value: ImportPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeImport).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeImport(value: Import): string {
+  let json = "{\"id\":\"" + value.id + "\",\"state\":\"" + value.state + "\",\"progress\":" + jsonNumber(value.progress) + ",\"createdAt\":\"" + value.createdAt + "\",\"fileId\":\"" + value.fileId + "\",\"fileName\":" + JSON.stringify(value.fileName) + ",\"dryRun\":" + value.dryRun;
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.error !== undefined) json += ",\"error\":" + JSON.stringify(value.error);
+  if (value.endedAt !== undefined) json += ",\"endedAt\":\"" + value.endedAt + "\"";
+  if (value.report !== undefined) json += ",\"report\":" + serializeImportReport(value.report);
+  return json + "}";
+}
+
 export function serializeGithubRepositoryPage(value: GithubRepositoryPage): string {
   return "{\"items\":" + `[${value.items.map(serializeGithubRepository).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
@@ -1344,6 +1388,24 @@ export function serializeRunError(value: RunError): string {
   return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + "}";
 }
 
+export function serializeTransferReport(value: TransferReport): string {
+  let json = "{\"counts\":" + `[${value.counts.map(serializeTransferCount).join(",")}]` + ",\"bytes\":" + jsonNumber(value.bytes) + ",\"errors\":" + jsonNumber(value.errors) + ",\"warnings\":" + jsonNumber(value.warnings);
+  if (value.contentHash !== undefined) json += ",\"contentHash\":" + JSON.stringify(value.contentHash);
+  return json + "}";
+}
+
+export function serializeTransferProblem(value: TransferProblem): string {
+  let json = "{\"severity\":\"" + value.severity + "\",\"entry\":" + JSON.stringify(value.entry) + ",\"message\":" + JSON.stringify(value.message);
+  if (value.position !== undefined) json += ",\"position\":" + jsonNumber(value.position);
+  return json + "}";
+}
+
+export function serializeImportReport(value: ImportReport): string {
+  let json = "{\"counts\":" + `[${value.counts.map(serializeTransferCount).join(",")}]` + ",\"bytes\":" + jsonNumber(value.bytes) + ",\"errors\":" + jsonNumber(value.errors) + ",\"warnings\":" + jsonNumber(value.warnings) + ",\"format\":" + (JSON.stringify(value.format) ?? "null") + ",\"sessionIds\":" + (JSON.stringify(value.sessionIds) ?? "null") + ",\"suggestedInvitations\":" + `[${value.suggestedInvitations.map(serializeArchivedMember).join(",")}]` + ",\"missingCredentials\":" + (JSON.stringify(value.missingCredentials) ?? "null") + ",\"omitted\":" + `[${value.omitted.map(serializeOmittedParts).join(",")}]`;
+  if (value.contentHash !== undefined) json += ",\"contentHash\":" + JSON.stringify(value.contentHash);
+  return json + "}";
+}
+
 export function serializeGithubRepository(value: GithubRepository): string {
   return "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name) + ",\"description\":" + JSON.stringify(value.description) + ",\"private\":" + value.private + ",\"defaultBranch\":" + JSON.stringify(value.defaultBranch) + ",\"url\":" + JSON.stringify(value.url) + "}";
 }
@@ -1465,6 +1527,20 @@ export function serializeApprovalStep(value: ApprovalStep): string {
   if (value.after !== undefined) json += ",\"after\":" + (JSON.stringify(value.after) ?? "null");
   if (value.withinHours !== undefined) json += ",\"withinHours\":" + jsonNumber(value.withinHours);
   return json + "}";
+}
+
+export function serializeTransferCount(value: TransferCount): string {
+  return "{\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"done\":" + jsonNumber(value.done) + ",\"existing\":" + jsonNumber(value.existing) + ",\"failed\":" + jsonNumber(value.failed) + "}";
+}
+
+export function serializeArchivedMember(value: ArchivedMember): string {
+  let json = "{\"userId\":" + JSON.stringify(value.userId) + ",\"role\":" + JSON.stringify(value.role);
+  if (value.email !== undefined) json += ",\"email\":" + JSON.stringify(value.email);
+  return json + "}";
+}
+
+export function serializeOmittedParts(value: OmittedParts): string {
+  return "{\"reason\":" + JSON.stringify(value.reason) + ",\"count\":" + jsonNumber(value.count) + "}";
 }
 
 export function serializeTokenPricing(value: TokenPricing): string {

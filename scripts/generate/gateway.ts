@@ -1,6 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename } from "node:path";
-import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
+import type { JsonSchema, ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitDispatch, emitEvents, emitHandlers } from "../../spec/protocol/src/emit/messages.ts";
 import { emitMethodHandlers, emitMethods, emitNotifications } from "../../spec/protocol/src/emit/methods.ts";
 import {
@@ -16,6 +16,7 @@ import {
 } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
 import { emitValidators, emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
+import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import { emitEntryTypes } from "./emit/entry-types.ts";
 import { emitLogSerializers } from "./emit/log-serializers.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
@@ -33,6 +34,8 @@ const MESSAGES = "spec/gateway/client-messages.tsp";
 const EVENTS = "spec/gateway/*-events.tsp";
 const METHODS = "spec/acp/*.tsp";
 const ERRORS = "spec/common/errors.tsp";
+/** The model of exported archives. Its validators are large, and only imports load them. */
+const ARCHIVE = "Archive";
 /** Name of the server in generated comments. */
 const WORDING = { server: "gateway" };
 
@@ -77,7 +80,9 @@ export async function emitGateway(document: ProtocolDocument): Promise<Map<strin
   );
   addValidators("body-validators", bodySchemas(protocol));
   addValidators("parameter-validators", parameterSchemas(protocol), true);
-  addValidators("config-validators", schemasOf(protocol, protocol.published), false, true);
+  const configuration = protocol.published.filter((name) => name !== ARCHIVE);
+  addValidators("config-validators", schemasOf(protocol, configuration), false, true);
+  addValidators("archive-validators", schemasOf(protocol, [ARCHIVE, ...partsOf(protocol.$defs[ARCHIVE])]), false, true);
   addValidators(
     "method-validators",
     schemasOf(
@@ -89,6 +94,11 @@ export async function emitGateway(document: ProtocolDocument): Promise<Map<strin
   );
   for (const [name, content] of await runtime()) files.set(`generated/runtime/${name}`, content);
   return files;
+}
+
+/** Returns the names of the types of a model's fields, and of the items of its lists. */
+function partsOf(model: JsonSchema | undefined): string[] {
+  return Object.values(model?.properties ?? {}).map((field) => referencedName((field.items ?? field).$ref ?? ""));
 }
 
 /** Reads the runtime functions, which are copied unchanged. */

@@ -69,6 +69,7 @@ function call(
       .replace(/\{(sessionId|projectId|fileId|uploadId|token|skillId|invitationId|jobId|webhookId|itemId|automationId|runId)\}/, id)
       .replace("{deliveryId}", deliveryId)
       .replace("{step}", "decide")
+      .replace(/\{(export|import)Id\}/, id)
       .replace("{iteration}", "1")
       .replace("{hash}", createHash("sha256").update("one").digest("hex"))
       .replace("{deviceId}", DEVICE)
@@ -141,6 +142,9 @@ test("every endpoint answers with its status, its headers, and a body of its typ
   await gateway.request("PUT", `/api/v1/credentials/${ROLE}`, { token, body: { value: "a value" } });
   const invited = await gateway.request("POST", "/api/v1/invitations", { token, body: { role: "viewer" } });
   const invitation = (await invited.json()) as { id: string; token: string };
+  const transfer = async (path: string, body: object) =>
+    ((await (await gateway.request("POST", `/api/v1/${path}`, { token, body })).json()) as { id: string }).id;
+  const [exportId, importId] = [await transfer("exports", { what: "sessions" }), await transfer("imports", { fileId })];
   const jobId = storeJob(gateway.dataDir, "acme");
   await gateway.request("POST", "/api/v1/me/notifications/test", { token, body: { channel: "inbox" } });
   const inbox = (await (await gateway.request("GET", "/api/v1/inbox", { token })).json()) as InboxPage;
@@ -206,6 +210,12 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "Skills.disable": { on: skillId, body: {} },
     "Skills.reset": { on: skillId, body: {} },
     "Skills.delete": { on: skillId },
+    "Exports.create": { body: { what: "session", sessionId } },
+    "Exports.read": { on: exportId },
+    "Exports.problems": { on: exportId },
+    "Imports.create": { body: { fileId } },
+    "Imports.read": { on: importId },
+    "Imports.problems": { on: importId },
     "Jobs.read": { on: jobId },
     "Jobs.cancel": { on: jobId },
     "Jobs.retry": { on: jobId },
@@ -392,6 +402,8 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     "Github.comment": { body: "x" },
     "Github.createPullRequest": { title: "x", head: "a", base: "b" },
     "Checkouts.createPullRequest": { title: "x" },
+    "Exports.create": { what: "session", sessionId: NO_TURN },
+    "Imports.create": { fileId: NO_TURN },
     "Jobs.retryAll": { type: "test.run" },
     "Invitations.create": { role: "viewer" },
     "Invitations.accept": { token: "none" },
@@ -410,6 +422,11 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     "Projects.read",
     "Skills.read",
     "Skills.content",
+    "Exports.create",
+    "Exports.read",
+    "Exports.problems",
+    "Imports.read",
+    "Imports.problems",
     "Jobs.read",
     "Files.read",
     "Files.content",

@@ -38,6 +38,7 @@ import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { SessionSettingsOperations, SettingsService } from "../sessions/settings-service.ts";
 import type { TurnsService } from "../sessions/turns-service.ts";
 import type { SkillsOperations } from "../skills/skills-operations.ts";
+import type { ExportsOperations, ImportsOperations } from "../transfer/transfers-operations.ts";
 import type { FileLinks } from "../uploads/file-links.ts";
 import type { ResumableOperations } from "../uploads/resumable-operations.ts";
 import type { UploadsOperations } from "../uploads/uploads-operations.ts";
@@ -97,6 +98,8 @@ export type RestServices = Fits<
     checkouts: CheckoutsOperations;
     integrations: IntegrationsOperations;
     webhooks: WebhooksOperations;
+    exports: ExportsOperations;
+    imports: ImportsOperations;
     signInProviders: SignInProvidersOperations;
     credentials: CredentialsOperations;
     tenantSettings: SettingsOperations;

@@ -135,6 +135,7 @@ export function createOperations(
     checkouts: new CheckoutsOperations(services.integrations.repositories, githubJournal),
     integrations: new IntegrationsOperations(services.integrations.service, services.integrations.store),
     webhooks: services.webhooks,
+    ...services.transfers,
     signInProviders: new SignInProvidersOperations(
       {
         store: services.providers,

@@ -50,6 +50,7 @@ import { createIntegrations, type Integrations } from "./integrations.ts";
 import { createNotifications, type Notifications } from "./notifications.ts";
 import { createRooms } from "./rooms.ts";
 import type { SessionParts } from "./session-parts.ts";
+import { createTransfers, type Transfers } from "./transfers.ts";
 import { createWebhooks } from "./webhooks.ts";
 
 /** The services behind all surfaces. */
@@ -91,6 +92,7 @@ export interface Services {
   search: SearchService;
   webhooks: WebhooksOperations;
   automations: Automations;
+  transfers: Transfers;
   denials: Denials;
   retention: Retention;
   notifications: Notifications;
@@ -170,6 +172,8 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const roleChanges = new RoleChanges({ members, broadcaster, access });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
   const autoJoin = new AutoJoin({ storage, members, index: memberships, roles, changes: memberChanges, onJoined, now });
+  const rooms = createRooms(core, parts, { members, configStore });
+  const automations = createAutomations(core, parts, { jobs, readers, members, sessions, turns, configStore }, secrets);
   return {
     jobs,
     readers,
@@ -200,10 +204,11 @@ export function createServices(core: Core, parts: SessionParts): Services {
     uploadedFiles: createUploadedFiles(core, parts, { members, configStore }, apiKeyStore, encryptionKeys),
     restoring: new RestoreService({ storage, files, warn }),
     skills,
-    rooms: createRooms(core, parts, { members, configStore }),
     search,
+    rooms,
     webhooks: createWebhooks(core, jobs, readers, secrets),
-    automations: createAutomations(core, parts, { jobs, readers, members, sessions, turns, configStore }, secrets),
+    automations,
+    transfers: createTransfers(core, parts, { jobs, automations, configStore, members, roles, rooms, skills }),
     denials: new Denials({ storage, warn }),
     retention: new Retention({ storage, store: configStore, readers: () => readers.names, now, warn }),
     notifications,

@@ -33,8 +33,8 @@ interface Row {
 }
 
 const INSERT = `
-  INSERT INTO automations (id, name, definition, anchor, has_events, secrets, created_by, created_at, updated_at)
-  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
+  INSERT INTO automations (id, name, definition, state, problem, anchor, has_events, secrets, session_id, created_by, created_at, updated_at)
+  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
 const UPDATE = `
   UPDATE automations SET name = ?, definition = ?, state = ?, problem = ?, anchor = ?, has_events = ?, secrets = ?, session_id = ?,
     updated_at = ?, version = version + 1
@@ -86,12 +86,13 @@ export class AutomationStore {
 
 /** Returns the statements that add an automation. The first one fails if the tenant has `most` automations. */
 export function insertAutomation(automation: StoredAutomation, most: number, by: Origin): Statement[] {
-  const { id, name, definition, anchor, secrets, createdBy, createdAt, updatedAt } = automation;
-  const params = [id, name, JSON.stringify(definition), anchor, hasEvents(definition), secrets, createdBy, createdAt, updatedAt, most];
+  const { id, name, definition, state, problem, anchor, secrets, sessionId, createdBy, createdAt, updatedAt } = automation;
+  const values = [name, JSON.stringify(definition), state, problem, anchor, hasEvents(definition), secrets, sessionId];
+  const params = [id, ...values, createdBy, createdAt, updatedAt, most];
   return [
     { sql: INSERT, params, expectChanges: 1 },
     journalEntry(by, { ...entryOf(id, "automation.created"), before: null, after: auditedState(automation) }),
-    ...plan(automation, nextSlot(timetableOf(automation), automation.anchor)),
+    ...plan(automation, state === "active" ? nextSlot(timetableOf(automation), anchor) : null),
   ];
 }
 

@@ -23,24 +23,18 @@ import {
   timetableOf,
   updateAutomation,
 } from "./automation-store.ts";
+import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
 import { automationEtag, toAutomation, toRun, versionsIn } from "./present-automation.ts";
 import { addRun, cancelRun, mostOpenRuns, type RunStore } from "./run-store.ts";
 import { nextSlots, type Timetable } from "./schedule.ts";
-import { checkSteps } from "./steps/check-steps.ts";
 import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
 
-export interface AutomationsOperationsOptions {
+export interface AutomationsOperationsOptions extends DefinitionChecks {
   readonly storage: Pick<Storage, "transact">;
   readonly automations: AutomationStore;
   readonly runs: RunStore;
   readonly webhooks: SealedWebhooks;
-  /** @throws GatewayError AGENT_NOT_FOUND */
-  readonly checkAgent: (agentType: string) => void;
-  /** @throws GatewayError CONFIG_UNAVAILABLE */
-  readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** `/api/v1/automations` */
@@ -69,7 +63,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const { tenantId, userId } = call.membership;
     const { name, webhookSecret, ...definition } = body;
     requireActing(call.membership);
-    await this.#check(definition, definition, tenantId);
+    await checkDefinition(definition, definition, tenantId, this.#options);
     const id = uuidv7();
     const time = now();
     const automation: StoredAutomation = {
@@ -105,7 +99,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     checkIfMatch(versionsIn(ifMatch), etagOf(automation.version), "The automation");
     const { name = automation.name, webhookSecret, ...given } = body;
     const definition = merged(automation.definition, { ...without(given), ...given });
-    await this.#check(definition, given, tenantId);
+    await checkDefinition(definition, given, tenantId, this.#options);
     const { triggers, session, agentType, projectId } = automation.definition;
     const keepsSession = definition.session === session && definition.agentType === agentType && definition.projectId === projectId;
     const time = now();
@@ -251,28 +245,6 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     if (signing === undefined && trigger.scheme !== "none")
       throw invalidField("/webhookSecret", `is required for the scheme ${trigger.scheme}`);
     return webhooks.seal(tenantId, automation.id, { path: known?.path ?? newToken(), ...omitUndefined({ signing }) });
-  }
-
-  /**
-   * Checks those settings of an automation that a request contains.
-   *
-   * @throws GatewayError INVALID_MESSAGE, AGENT_NOT_FOUND, NOT_FOUND, CONFIG_UNAVAILABLE
-   */
-  async #check(definition: Definition, given: object, tenantId: string): Promise<void> {
-    const { agentType, projectId, triggers, prompt, steps } = definition;
-    const { checkAgent, hasProject, now } = this.#options;
-    if (prompt === undefined && steps === undefined) throw invalidField("/prompt", "is required unless there are steps");
-    if (prompt !== undefined && steps !== undefined) throw invalidField("/steps", "must be omitted if there is a prompt");
-    if ("steps" in given && steps !== undefined) {
-      checkSteps(steps);
-      for (const step of steps) if (step.type === "agent" && step.agentType !== undefined) checkAgent(step.agentType);
-    }
-    if ("triggers" in given) checkTriggers(triggers, now());
-    if ("agentType" in given && agentType !== undefined) checkAgent(agentType);
-    if ("projectId" in given && projectId !== undefined && !(await hasProject(tenantId, projectId)))
-      throw new GatewayError("NOT_FOUND", "The project does not exist.", {
-        details: [{ path: "/projectId", message: "names no project" }],
-      });
   }
 
   /** @param refused called if a condition of the statements is not met. By default, another request has changed the automation. */

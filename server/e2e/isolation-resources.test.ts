@@ -67,6 +67,11 @@ async function resources(gateway: TestGateway) {
   form.append("file", new Blob(["secret text"]), "secret.txt");
   const uploaded = await fetch(`${gateway.url}/api/v1/files`, { method: "POST", headers: { authorization: `Bearer ${ADA}` }, body: form });
   const { items } = (await uploaded.json()) as { items: { id: string }[] };
+  const transfer = async (path: string, body: object) => {
+    const { id } = await create(path, body);
+    await expect.poll(async () => (await call(gateway, ADA, "GET", `/api/v1/${path}/${id}`)).text).toContain("endedAt");
+    return [id, randomUUID()] as const;
+  };
   const ids: Readonly<Record<string, readonly [string, string]>> = {
     apiKeyId: [apiKeyId, "zzzzzzzz"],
     webhookId: [webhookId, randomUUID()],
@@ -82,6 +87,8 @@ async function resources(gateway: TestGateway) {
     deviceId: ["phone-1", "phone-2"],
     fileId: [items[0]?.id ?? "", randomUUID()],
     uploadId: [(await create("uploads", {})).id, randomUUID()],
+    exportId: await transfer("exports", { what: "sessions" }),
+    importId: await transfer("imports", { fileId: items[0]?.id }),
     skillId: [skillId, randomUUID()],
     jobId: [storeJob(gateway.dataDir, "acme"), randomUUID()],
     itemId: [inbox.items[0]?.itemId ?? "", randomUUID()],
@@ -141,6 +148,8 @@ test("another tenant's resources are answered like some that do not exist, are i
     "uploadId",
     "skillId",
     "jobId",
+    "exportId",
+    "importId",
     "webhookId",
     "itemId",
     "automationId",

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import Database, { type Statement as PreparedStatement } from "better-sqlite3";
 import { StorageError } from "../../log/storage-error.ts";
@@ -244,6 +244,28 @@ export function openExclusively(path: string): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
+/** Creates the database of a session that nothing else opens before `shareDatabase`. It is filled without a log and without locks. */
+export function createUnshared(path: string): OpenDatabase {
+  const content = Buffer.from(emptyDatabase("session"));
+  for (const offset of FORMAT_VERSIONS) content[offset] = WITHOUT_WAL;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content, { flag: "wx" });
+  const database = new Database(path);
+  database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
+  return new OpenDatabase(path, database);
+}
+
+/** Closes a database of `createUnshared`, and enables its write-ahead log. */
+export function shareDatabase(database: OpenDatabase): void {
+  database.close();
+  const file = openSync(database.path, "r+");
+  try {
+    for (const offset of FORMAT_VERSIONS) writeSync(file, Uint8Array.of(WITH_WAL), 0, 1, offset);
+  } finally {
+    closeSync(file);
+  }
+}
+
 function openForReading(path: string, kind: DatabaseName["kind"]): OpenDatabase {
   const database = new Database(path, { readonly: true, fileMustExist: true });
   try {
@@ -300,6 +322,7 @@ const emptyDatabases = new Map<DatabaseName["kind"], Buffer>();
 /** Offsets of the header fields that enable the write-ahead log (https://sqlite.org/fileformat.html, 1.3.3). */
 const FORMAT_VERSIONS = [18, 19];
 const WITH_WAL = 2;
+const WITHOUT_WAL = 1;
 
 /** Returns the content of an empty database with its schema. Copying it takes a quarter of the time of creating the schema. */
 function emptyDatabase(kind: DatabaseName["kind"]): Buffer {

@@ -1,6 +1,7 @@
 import { AUTOMATION_TABLES } from "./tables/automations.ts";
 import { JOB_TABLES } from "./tables/jobs.ts";
 import { NOTIFICATION_TABLES } from "./tables/notifications.ts";
+import { TRANSFER_TABLES } from "./tables/transfers.ts";
 import { UPLOAD_TABLES } from "./tables/uploads.ts";
 import { WEBHOOK_TABLES } from "./tables/webhooks.ts";
 
@@ -384,7 +385,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   ) STRICT, WITHOUT ROWID;
   `,
   [JOB_TABLES, AUTOMATION_TABLES, WEBHOOK_TABLES, NOTIFICATION_TABLES].join("\n"),
-  [UPLOAD_TABLES].join("\n"),
+  [UPLOAD_TABLES, TRANSFER_TABLES].join("\n"),
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

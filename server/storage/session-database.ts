@@ -13,7 +13,7 @@ const ROWS_AT_ONCE = 32;
 const INSERT_ONE = "INSERT INTO events (seq, type, json) VALUES (?, ?, ?)";
 const INSERT_MANY = `${INSERT_ONE}${", (?, ?, ?)".repeat(ROWS_AT_ONCE - 1)}`;
 /** Types of the events that form the conversation. */
-const CONVERSATION_TYPES: ReadonlySet<string> = new Set(["turn_started", "steered", "turn_complete", "turn_stopped", "turn_error"]);
+export const CONVERSATION_TYPES: ReadonlySet<string> = new Set(["turn_started", "steered", "turn_complete", "turn_stopped", "turn_error"]);
 
 /** The row of the table `session`. */
 export interface SessionRow extends SessionTotals {
@@ -93,7 +93,7 @@ function applyEvents(database: OpenDatabase, before: SessionTotals, section: Sec
 }
 
 /** Inserts several events per statement, because most of the cost is per call. */
-class EventInserter {
+export class EventInserter {
   readonly #database: OpenDatabase;
   #values: (number | string)[] = [];
 
@@ -116,7 +116,8 @@ class EventInserter {
   }
 }
 
-function projectEvent(database: OpenDatabase, event: CountedEvent): void {
+/** Updates the tables that are derived from the log. */
+export function projectEvent(database: OpenDatabase, event: CountedEvent): void {
   switch (event.type) {
     case "turn_started":
       database.statement("UPDATE turns SET state = 'running' WHERE turn_id = ?").run(event.turnId);
@@ -176,7 +177,7 @@ function insertTurn(database: OpenDatabase, turn: AcceptedTurn): void {
     .run(turn.turnId, turn.clientTurnId ?? null, JSON.stringify(turn), turn.position);
 }
 
-function saveTotals(database: OpenDatabase, totals: SessionTotals): void {
+export function saveTotals(database: OpenDatabase, totals: SessionTotals): void {
   database
     .statement(
       "UPDATE session SET status = ?, last_seq = ?, updated_at = ?, input_tokens = ?, output_tokens = ?, cost_amount = ?, cost_currency = ?",

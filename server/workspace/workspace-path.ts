@@ -70,7 +70,7 @@ export async function openInside(workspace: string, path: string, kind: "file" |
 }
 
 /** Returns a path that refers to an open folder even if the folder is moved; null if the system does not support it. */
-export function descriptorPath(file: FileHandle): string | null {
+export function descriptorPath(file: Pick<FileHandle, "fd">): string | null {
   return DESCRIPTORS === null ? null : `${DESCRIPTORS}/${file.fd}`;
 }
 

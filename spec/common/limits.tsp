@@ -230,6 +230,33 @@ enum Limit {
   /** Maximum number of members with spending limits of their own. */
   @unit("members") memberLimits: 1000,
 
+  /** Maximum number of entries in an exported or imported archive. */
+  @unit("entries") archiveEntries: 500000,
+
+  /** Maximum size of an entry of an archive before compression. */
+  @unit("bytes") archiveEntryBytes: 4000000000,
+
+  /** Maximum total size of the entries of an archive before compression. */
+  @unit("bytes") archiveBytes: 53687091200,
+
+  /** Maximum factor by which an archive, or one of its entries, exceeds its compressed size. Applies above 1 MiB. */
+  @unit("times") archiveRatio: 200,
+
+  /** Maximum number of sessions or conversations in an archive, and of the lines in each of its other lists. */
+  @unit("items") archiveItems: 100000,
+
+  /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. */
+  @unit("bytes") archiveJsonBytes: 67108864,
+
+  /** Time for which the archive of an export is kept. */
+  @unit("ms") exportTime: 604800000,
+
+  /** Maximum number of exports and imports of a member that have not ended. */
+  @unit("jobs") openTransfers: 10,
+
+  /** Maximum number of problems that are stored for an export or import. Further ones are only counted. */
+  @unit("problems") transferProblems: 10000,
+
   /** Maximum number of webhooks of a tenant. */
   @unit("webhooks") webhooks: 100,
 

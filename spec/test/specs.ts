@@ -2,6 +2,7 @@ import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/mo
 import * as storeBodies from "../../generated/concordance/body-validators.js";
 import * as storeMethods from "../../generated/concordance/method-validators.js";
 import * as peers from "../../generated/concordance/peer-validators.js";
+import { Archive } from "../../generated/gateway/archive-validators.js";
 import * as bodies from "../../generated/gateway/body-validators.js";
 import * as configuration from "../../generated/gateway/config-validators.js";
 import * as methods from "../../generated/gateway/method-validators.js";
@@ -87,7 +88,7 @@ const GATEWAY_SPEC = new Spec(
       ...GATEWAY.notifications.map(({ params }) => params),
     ],
   },
-  { byType: [messages, methods, configuration], bodies },
+  { byType: [messages, methods, configuration, { Archive }], bodies },
 );
 
 const CONCORDANCE_SPEC = new Spec(

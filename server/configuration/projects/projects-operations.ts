@@ -107,7 +107,8 @@ function created(project: Project, version: number) {
   return { status: 201, headers: { location: `/api/v1/projects/${project.id}`, etag: etagOf(version) }, body: project } as const;
 }
 
-function placesOf({ tenantId }: Membership): RecordPlaces {
+/** Returns the location of the projects of a caller's tenant. */
+export function placesOf({ tenantId }: Membership): RecordPlaces {
   return { index: projectsNamespace(tenantId), namespaceOf: (id) => projectNamespace(tenantId, id), key: "project" };
 }
 

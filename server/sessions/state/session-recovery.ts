@@ -25,11 +25,11 @@ export function recover(state: SessionState, interrupted: OpenTurn | null): Step
   return builder.step();
 }
 
-/** Ends the turn that was open at the event from which a session was forked. */
-export function endForkedTurn(state: SessionState, openTurn: ReadTurn | null): Step {
+/** Ends the turn that was open at the event from which a session was forked or exported. */
+export function endForkedTurn(state: SessionState, openTurn: ReadTurn | null, cause: "forked" | "exported" = "forked"): Step {
   const builder = new StepBuilder(state);
   if (openTurn !== null) {
-    endOpenWork(builder, openTurn, "The session was forked before the tool finished.");
+    endOpenWork(builder, openTurn, `The session was ${cause} before the tool finished.`);
     builder.emit({
       type: "turn_stopped",
       turnId: openTurn.turnId,
@@ -38,10 +38,10 @@ export function endForkedTurn(state: SessionState, openTurn: ReadTurn | null): S
     });
   }
   if (state.status === "activating" || state.status === "ready") {
-    builder.move("inactive", "forked");
+    builder.move("inactive", cause);
   } else if (LIVE_SESSION_STATUS.has(state.status)) {
-    if (state.status !== "deactivating") builder.move("deactivating", "forked");
-    builder.move("inactive", "forked");
+    if (state.status !== "deactivating") builder.move("deactivating", cause);
+    builder.move("inactive", cause);
   }
   return builder.step();
 }

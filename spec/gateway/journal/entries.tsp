@@ -24,6 +24,7 @@ model JournalData {
   ...BillingEntries;
   ...ConfigurationEntries;
   ...AccessEntries;
+  ...TransferEntries;
   ...JobEntries;
   ...NotificationEntries;
 }

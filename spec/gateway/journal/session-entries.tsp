@@ -10,6 +10,14 @@ model SessionEntries {
     forkedFrom?: SessionId;
   };
 
+  /** A session was imported with its log. There are no entries about the turns in that log. */
+  `session.imported`: {
+    agentType: AgentType;
+
+    /** The import that has added it. */
+    importId: JobId;
+  };
+
   /** The name, the project or the metadata of a session was changed. */
   `session.updated`: {};
 

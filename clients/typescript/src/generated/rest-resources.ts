@@ -43,6 +43,8 @@ import type {
   EntryOrder,
   Epoch,
   EventPage,
+  Export,
+  ExportPage,
   FileContents,
   FileEntry,
   FileId,
@@ -68,6 +70,8 @@ import type {
   Health,
   HistoryMessage,
   Identity,
+  Import,
+  ImportPage,
   InboxChange,
   InboxEntry,
   InboxItemId,
@@ -101,11 +105,13 @@ import type {
   NewAutomation,
   NewCredential,
   NewDevice,
+  NewExport,
   NewFileLink,
   NewGithubComment,
   NewGithubIssue,
   NewGithubPullRequest,
   NewGrant,
+  NewImport,
   NewIntegration,
   NewInvitation,
   NewKeyRotation,
@@ -175,6 +181,8 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  TransferProblem,
+  TransferProblemPage,
   TriggerPreview,
   TurnId,
   TurnQueue,
@@ -1474,6 +1482,64 @@ export interface AutomationRunStepsDecideParams {
    */
   readonly idempotencyKey?: string;
   readonly body: StepDecision;
+}
+
+export interface ExportsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface ExportsCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewExport;
+}
+
+export interface ExportsReadParams {
+  readonly exportId: JobId;
+}
+
+export interface ExportsProblemsParams {
+  readonly exportId: JobId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface ImportsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface ImportsCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewImport;
+}
+
+export interface ImportsReadParams {
+  readonly importId: JobId;
+}
+
+export interface ImportsProblemsParams {
+  readonly importId: JobId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
 }
 
 export interface GithubRepositoriesParams {
@@ -3309,6 +3375,98 @@ export class AutomationRunStepsRest {
   }
 }
 
+export class ExportsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the exports of the caller, newest first.
+   *
+   * Requires `session:read`. `GET /api/v1/exports`.
+   */
+  list(input: ExportsListParams = {}, options?: RequestOptions): RestPages<ExportPage, Export> {
+    return this.#rest.pages<ExportPage, Export>({"method":"GET","path":"/api/v1/exports","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
+   * and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
+   *
+   * Requires `session:read`. `POST /api/v1/exports`.
+   */
+  create(input: ExportsCreateParams, options?: RequestOptions): Promise<Answer<Export>> {
+    return this.#rest.request<Export>({"method":"POST","path":"/api/v1/exports","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns an export with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user.
+   *
+   * Requires `session:read`. `GET /api/v1/exports/{exportId}`.
+   */
+  read(input: ExportsReadParams, options?: RequestOptions): Promise<Answer<Export>> {
+    return this.#rest.request<Export>({"method":"GET","path":"/api/v1/exports/{exportId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
+   *
+   * Requires `session:read`. `GET /api/v1/exports/{exportId}/problems`.
+   */
+  problems(input: ExportsProblemsParams, options?: RequestOptions): RestPages<TransferProblemPage, TransferProblem> {
+    return this.#rest.pages<TransferProblemPage, TransferProblem>({"method":"GET","path":"/api/v1/exports/{exportId}/problems","body":"json","query":["limit","cursor"]}, input, options);
+  }
+}
+
+export class ImportsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the imports of the caller, newest first.
+   *
+   * Requires `session:read`. `GET /api/v1/imports`.
+   */
+  list(input: ImportsListParams = {}, options?: RequestOptions): RestPages<ImportPage, Import> {
+    return this.#rest.pages<ImportPage, Import>({"method":"GET","path":"/api/v1/imports","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Starts the import of an uploaded file. It adds what the tenant lacks and replaces nothing. Each item requires the permissions of the
+   * request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
+   * of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
+   * imports that have not ended.
+   *
+   * Requires `session:create`. `POST /api/v1/imports`.
+   */
+  create(input: ImportsCreateParams, options?: RequestOptions): Promise<Answer<Import>> {
+    return this.#rest.request<Import>({"method":"POST","path":"/api/v1/imports","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns an import with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user.
+   *
+   * Requires `session:read`. `GET /api/v1/imports/{importId}`.
+   */
+  read(input: ImportsReadParams, options?: RequestOptions): Promise<Answer<Import>> {
+    return this.#rest.request<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done.
+   *
+   * Requires `session:read`. `GET /api/v1/imports/{importId}/problems`.
+   */
+  problems(input: ImportsProblemsParams, options?: RequestOptions): RestPages<TransferProblemPage, TransferProblem> {
+    return this.#rest.pages<TransferProblemPage, TransferProblem>({"method":"GET","path":"/api/v1/imports/{importId}/problems","body":"json","query":["limit","cursor"]}, input, options);
+  }
+}
+
 export class GithubRest {
   readonly #rest: RestCaller;
 
@@ -3513,6 +3671,8 @@ export class RestResources {
   readonly automations: AutomationsRest;
   readonly automationRuns: AutomationRunsRest;
   readonly automationRunSteps: AutomationRunStepsRest;
+  readonly exports: ExportsRest;
+  readonly imports: ImportsRest;
   readonly github: GithubRest;
   readonly checkouts: CheckoutsRest;
   readonly operations: OperationsRest;
@@ -3549,6 +3709,8 @@ export class RestResources {
     this.automations = new AutomationsRest(rest);
     this.automationRuns = new AutomationRunsRest(rest);
     this.automationRunSteps = new AutomationRunStepsRest(rest);
+    this.exports = new ExportsRest(rest);
+    this.imports = new ImportsRest(rest);
     this.github = new GithubRest(rest);
     this.checkouts = new CheckoutsRest(rest);
     this.operations = new OperationsRest(rest);

@@ -362,6 +362,14 @@ export interface ArchiveSession {
   sessionId: SessionId;
 }
 
+/** A member of an exported tenant. */
+export interface ArchivedMember {
+  userId: UserId;
+  /** Email address. Absent if the gateway does not know it. */
+  email?: string;
+  role: RoleName;
+}
+
 /** A file sent with a prompt. */
 export type Attachment = InlineAttachment | FileAttachment;
 
@@ -1210,6 +1218,43 @@ export interface Events {
   hasMore: boolean;
 }
 
+/** An export into a ZIP archive. */
+export interface Export {
+  /** ID of the export or import, and of its job. Cancel the job to stop it. */
+  id: JobId;
+  state: TransferState;
+  /** Finished share of the work, from 0 to 1. */
+  progress: number;
+  /** Current step of the work. Absent unless the state is `queued` or `running`. */
+  message?: string;
+  /** Reason for which it has failed, or for which it waits for another attempt. */
+  error?: string;
+  /** Time of the request. */
+  createdAt: Instant;
+  /** Time at which it ended. */
+  endedAt?: Instant;
+  what: ExportExtent;
+  /** The session to export. Required if `what` is `session`, and not allowed otherwise. */
+  sessionId?: SessionId;
+  /** The archive: an uploaded file that only the caller can read. Present when the state is `done`. */
+  file?: UploadedFile;
+  /** Time at which the archive is deleted. */
+  expiresAt?: Instant;
+  /** Present when the state is `done`. */
+  report?: TransferReport;
+}
+
+/** Extent of an export. */
+export type ExportExtent = "tenant" | "sessions" | "session";
+
+/** A page of exports, newest first. */
+export interface ExportPage {
+  /** Items of this page. */
+  items: Export[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
 /** Number of results that have a value. */
 export interface FacetCount {
   /** Value of the field. */
@@ -1716,6 +1761,68 @@ export interface Identity {
   permissions: Permission[];
 }
 
+/** An import of an uploaded file. */
+export interface Import {
+  /** ID of the export or import, and of its job. Cancel the job to stop it. */
+  id: JobId;
+  state: TransferState;
+  /** Finished share of the work, from 0 to 1. */
+  progress: number;
+  /** Current step of the work. Absent unless the state is `queued` or `running`. */
+  message?: string;
+  /** Reason for which it has failed, or for which it waits for another attempt. */
+  error?: string;
+  /** Time of the request. */
+  createdAt: Instant;
+  /** Time at which it ended. */
+  endedAt?: Instant;
+  /** The imported file. */
+  fileId: FileId;
+  /** Name of the imported file. */
+  fileName: string;
+  /** Whether nothing is changed. */
+  dryRun: boolean;
+  /** Present when the state is `done`. */
+  report?: ImportReport;
+}
+
+/** Origin of an imported file. New versions of the gateway add formats. */
+export type ImportFormat = string | "diminuendo" | "chatgpt" | "claude";
+
+/** A page of imports, newest first. */
+export interface ImportPage {
+  /** Items of this page. */
+  items: Import[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Result of an import. */
+export interface ImportReport {
+  /** Numbers of items, for each kind of which there are any. */
+  counts: TransferCount[];
+  /** Size of the content before compression, in bytes. */
+  bytes: Count;
+  /**
+   * Hash of all entries of the archive except the lists of members and credentials. Two tenants with the same content have the same hash.
+   * Absent for conversations of other products.
+   */
+  contentHash?: ContentHash;
+  /** Number of problems with the severity `error`. */
+  errors: Count;
+  /** Number of problems with the severity `warning`. */
+  warnings: Count;
+  format: ImportFormat;
+  /** The first 100 sessions that were imported. Empty in a dry run. */
+  sessionIds: SessionId[];
+  /** Members of the exported tenant who are not members here. The import invites nobody. */
+  suggestedInvitations: ArchivedMember[];
+  /** Credentials of the exported tenant that are missing here. An archive never contains their values. */
+  missingCredentials: CredentialName[];
+  /** Parts of other products' conversations that have no counterpart in a session. */
+  omitted: OmittedParts[];
+}
+
 /** Number of items that a request has changed. */
 export interface InboxChange {
   /** Number of changed items. */
@@ -2055,6 +2162,12 @@ export interface JournalData {
     /** Session that it was forked from. */
     forkedFrom?: SessionId;
   };
+  /** A session was imported with its log. There are no entries about the turns in that log. */
+  "session.imported": {
+    agentType: AgentType;
+    /** The import that has added it. */
+    importId: JobId;
+  };
   /** The name, the project or the metadata of a session was changed. */
   "session.updated": {
   };
@@ -2383,6 +2496,24 @@ export interface JournalData {
     action: string;
     /** Number of attempts. */
     count: Count;
+  };
+  /** An export was requested. */
+  "export.created": NewExport;
+  /** The archive of an export is ready. */
+  "export.completed": TransferEntryData;
+  /** An export has failed because it exceeds a limit, or because its caller has lost a permission. */
+  "export.failed": {
+  };
+  /** An import was requested. */
+  "import.created": {
+    fileId: FileId;
+    /** Whether nothing is changed. */
+    dryRun: boolean;
+  };
+  /** An import has ended. */
+  "import.completed": TransferEntryData;
+  /** An import has failed because its file cannot be read, or because its caller has lost a permission. */
+  "import.failed": {
   };
   /** A job has failed for good, although the gateway has tried it again. */
   "job.dead": JobEntryData;
@@ -2718,6 +2849,13 @@ export interface NewDevice {
   capabilities?: Record<string, unknown>;
 }
 
+/** Request body for an export. */
+export interface NewExport {
+  what: ExportExtent;
+  /** The session to export. Required if `what` is `session`, and not allowed otherwise. */
+  sessionId?: SessionId;
+}
+
 /** Request body for signing a link. */
 export interface NewFileLink {
   /** Time for which the link is valid, in seconds. */
@@ -2755,6 +2893,18 @@ export interface NewGrant {
   amount: CreditAmount;
   /** Reason of the grant, for example the number of an invoice. */
   note?: string;
+}
+
+/** Request body for an import. */
+export interface NewImport {
+  /** An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON. */
+  fileId: FileId;
+  /** Whether to check everything and change nothing. */
+  dryRun?: boolean;
+  /** Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. */
+  copyExisting?: boolean;
+  /** Agent that continues conversations of other products. By default that of sessions which are created without one. */
+  agentType?: AgentType;
 }
 
 /** Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset. */
@@ -2974,6 +3124,14 @@ export interface NotificationTest {
 export interface NotificationTestResult {
   /** Number of recipients that have accepted the notification: of devices for `push`, otherwise 1. */
   recipients: Count;
+}
+
+/** Parts of conversations that were omitted for one reason. */
+export interface OmittedParts {
+  /** Kind of the parts, for example `messages of other branches`. */
+  reason: string;
+  /** Number of parts. */
+  count: Count;
 }
 
 /** ID of an answer that can be chosen. Unique within the question or permission request. */
@@ -4821,6 +4979,66 @@ export interface ToolResult {
   /** Duration of the tool call in milliseconds. */
   durationMs?: Count;
 }
+
+/** Numbers of the items of one kind. */
+export interface TransferCount {
+  kind: TransferKind;
+  /** Items that were exported or imported. In a dry run, those that would be. */
+  done: Count;
+  /** Items that were not imported because the tenant has them already. */
+  existing: Count;
+  /** Items that were left out because of an error. */
+  failed: Count;
+}
+
+/** Data of entries about completed exports and imports. */
+export interface TransferEntryData {
+  /** Number of problems with the severity `error`. */
+  errors: Count;
+}
+
+/** Kind of the items that are exported or imported. New versions of the gateway add kinds. */
+export type TransferKind = string | "sessions" | "projects" | "files" | "skills" | "automations" | "settings" | "roles" | "rooms";
+
+/** A bad entry of an archive, or an item that needs attention. */
+export interface TransferProblem {
+  /** `error` if something was left out, `warning` otherwise. */
+  severity: "error" | "warning";
+  /** Name of the entry in the archive, or of the imported file. */
+  entry: string;
+  /** Number of the line, or of the conversation in the list, from 1. Absent if the problem concerns the whole entry. */
+  position?: Count;
+  /** Description of the problem. */
+  message: string;
+}
+
+/** A page of problems, in the order in which they were found. */
+export interface TransferProblemPage {
+  /** Items of this page. */
+  items: TransferProblem[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Result of an export. */
+export interface TransferReport {
+  /** Numbers of items, for each kind of which there are any. */
+  counts: TransferCount[];
+  /** Size of the content before compression, in bytes. */
+  bytes: Count;
+  /**
+   * Hash of all entries of the archive except the lists of members and credentials. Two tenants with the same content have the same hash.
+   * Absent for conversations of other products.
+   */
+  contentHash?: ContentHash;
+  /** Number of problems with the severity `error`. */
+  errors: Count;
+  /** Number of problems with the severity `warning`. */
+  warnings: Count;
+}
+
+/** State of an export or import. */
+export type TransferState = "queued" | "running" | "done" | "failed" | "cancelled";
 
 /**
  * Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender

@@ -222,6 +222,33 @@ OWN_ROLES: Final = 100
 MEMBER_LIMITS: Final = 1000
 """Maximum number of members with spending limits of their own. In members."""
 
+ARCHIVE_ENTRIES: Final = 500000
+"""Maximum number of entries in an exported or imported archive. In entries."""
+
+ARCHIVE_ENTRY_BYTES: Final = 4000000000
+"""Maximum size of an entry of an archive before compression. In bytes."""
+
+ARCHIVE_BYTES: Final = 53687091200
+"""Maximum total size of the entries of an archive before compression. In bytes."""
+
+ARCHIVE_RATIO: Final = 200
+"""Maximum factor by which an archive, or one of its entries, exceeds its compressed size. Applies above 1 MiB. In times."""
+
+ARCHIVE_ITEMS: Final = 100000
+"""Maximum number of sessions or conversations in an archive, and of the lines in each of its other lists. In items."""
+
+ARCHIVE_JSON_BYTES: Final = 67108864
+"""Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes."""
+
+EXPORT_TIME: Final = 604800000
+"""Time for which the archive of an export is kept. In ms."""
+
+OPEN_TRANSFERS: Final = 10
+"""Maximum number of exports and imports of a member that have not ended. In jobs."""
+
+TRANSFER_PROBLEMS: Final = 10000
+"""Maximum number of problems that are stored for an export or import. Further ones are only counted. In problems."""
+
 WEBHOOKS: Final = 100
 """Maximum number of webhooks of a tenant. In webhooks."""
 

@@ -79,6 +79,9 @@ from .types import (
     EntryTypePrefixes,
     Epoch,
     EventPage,
+    Export,
+    ExportExtent,
+    ExportPage,
     FileContents,
     FileEntry,
     FileId,
@@ -105,6 +108,8 @@ from .types import (
     Health,
     HistoryMessage,
     Identity,
+    Import,
+    ImportPage,
     InboxChange,
     InboxEntry,
     InboxItemId,
@@ -207,6 +212,8 @@ from .types import (
     StepName,
     TimeZone,
     TimeoutMinutes,
+    TransferProblem,
+    TransferProblemPage,
     TurnId,
     TurnQueue,
     TurnReceipt,
@@ -6480,6 +6487,351 @@ class AutomationRunStepsOperations:
         return body
 
 
+class ExportsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ExportPage:
+        """Lists the exports of the caller, newest first.
+
+        `GET /api/v1/exports`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ExportPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[Export]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/exports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def create(
+        self,
+        *,
+        what: ExportExtent,
+        idempotency_key: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> Versioned[Export]:
+        """Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
+        and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
+
+        `POST /api/v1/exports`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/exports",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            body=gathered(
+                {
+                    "what": what,
+                },
+                {
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read(
+        self,
+        *,
+        export_id: JobId,
+    ) -> Versioned[Export]:
+        """Returns an export with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user.
+
+        `GET /api/v1/exports/{exportId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}",
+            path_parameters={
+                "exportId": export_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def problems(
+        self,
+        *,
+        export_id: JobId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TransferProblemPage:
+        """Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
+
+        `GET /api/v1/exports/{exportId}/problems`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}/problems",
+            path_parameters={
+                "exportId": export_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TransferProblemPage = answer.body
+        return body
+
+    def problems_all(
+        self,
+        *,
+        export_id: JobId,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[TransferProblem]:
+        """Iterates over all items of `problems` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}/problems",
+            path_parameters={
+                "exportId": export_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
+class ImportsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ImportPage:
+        """Lists the imports of the caller, newest first.
+
+        `GET /api/v1/imports`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ImportPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[Import]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/imports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def create(
+        self,
+        *,
+        file_id: FileId,
+        idempotency_key: Optional[str] = None,
+        dry_run: Optional[bool] = None,
+        copy_existing: Optional[bool] = None,
+        agent_type: Optional[AgentType] = None,
+    ) -> Versioned[Import]:
+        """Starts the import of an uploaded file. It adds what the tenant lacks and replaces nothing. Each item requires the permissions of the
+        request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
+        of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
+        imports that have not ended.
+
+        `POST /api/v1/imports`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - file_id: An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.
+        - dry_run: Whether to check everything and change nothing.
+        - copy_existing: Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.
+        - agent_type: Agent that continues conversations of other products. By default that of sessions which are created without one.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/imports",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            body=gathered(
+                {
+                    "fileId": file_id,
+                },
+                {
+                    "dryRun": dry_run,
+                    "copyExisting": copy_existing,
+                    "agentType": agent_type,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read(
+        self,
+        *,
+        import_id: JobId,
+    ) -> Versioned[Import]:
+        """Returns an import with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user.
+
+        `GET /api/v1/imports/{importId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}",
+            path_parameters={
+                "importId": import_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def problems(
+        self,
+        *,
+        import_id: JobId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TransferProblemPage:
+        """Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done.
+
+        `GET /api/v1/imports/{importId}/problems`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}/problems",
+            path_parameters={
+                "importId": import_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TransferProblemPage = answer.body
+        return body
+
+    def problems_all(
+        self,
+        *,
+        import_id: JobId,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[TransferProblem]:
+        """Iterates over all items of `problems` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}/problems",
+            path_parameters={
+                "importId": import_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
 class GithubOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -7127,6 +7479,8 @@ class GatewayOperations:
         self.automations = AutomationsOperations(requester)
         self.automation_runs = AutomationRunsOperations(requester)
         self.automation_run_steps = AutomationRunStepsOperations(requester)
+        self.exports = ExportsOperations(requester)
+        self.imports = ImportsOperations(requester)
         self.github = GithubOperations(requester)
         self.checkouts = CheckoutsOperations(requester)
         self.operations = OperationsOperations(requester)

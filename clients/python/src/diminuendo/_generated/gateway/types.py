@@ -972,6 +972,15 @@ class ArchiveSession(TypedDict):
     sessionId: SessionId
 
 
+class ArchivedMember(TypedDict):
+    """A member of an exported tenant."""
+
+    userId: UserId
+    email: NotRequired[str]
+    """Email address. Absent if the gateway does not know it."""
+    role: RoleName
+
+
 class InlineAttachment(TypedDict):
     """A file sent with a prompt, including its content."""
 
@@ -2769,6 +2778,126 @@ class Events(TypedDict):
     """True if the log has events after the last one of this page."""
 
 
+JobId: TypeAlias = str
+"""ID of a job, assigned by the gateway."""
+
+TransferState: TypeAlias = Literal[
+    "queued",
+    "running",
+    "done",
+    "failed",
+    "cancelled",
+]
+"""State of an export or import."""
+
+ExportExtent: TypeAlias = Literal[
+    "tenant",
+    "sessions",
+    "session",
+]
+"""Extent of an export."""
+
+
+class UploadedFile(TypedDict):
+    """An uploaded file. It belongs to the tenant, and its content never changes."""
+
+    id: FileId
+    name: str
+    """File name, without folders and control characters."""
+    mimeType: str
+    """Media type, for example `image/png`. Determined from the content, otherwise as declared by the client."""
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
+    createdBy: UserId
+    """User who uploaded the file."""
+    createdAt: Instant
+    """Time of the upload."""
+    expiresAt: NotRequired[Instant]
+    """Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it."""
+    deletedAt: NotRequired[Instant]
+    """Time at which the file was deleted. Present only in the list of deleted files."""
+
+
+TransferKind: TypeAlias = Union[
+    str,
+    Literal["sessions"],
+    Literal["projects"],
+    Literal["files"],
+    Literal["skills"],
+    Literal["automations"],
+    Literal["settings"],
+    Literal["roles"],
+    Literal["rooms"],
+]
+"""Kind of the items that are exported or imported. New versions of the gateway add kinds."""
+
+
+class TransferCount(TypedDict):
+    """Numbers of the items of one kind."""
+
+    kind: TransferKind
+    done: Count
+    """Items that were exported or imported. In a dry run, those that would be."""
+    existing: Count
+    """Items that were not imported because the tenant has them already."""
+    failed: Count
+    """Items that were left out because of an error."""
+
+
+class TransferReport(TypedDict):
+    """Result of an export."""
+
+    counts: list[TransferCount]
+    """Numbers of items, for each kind of which there are any."""
+    bytes: Count
+    """Size of the content before compression, in bytes."""
+    contentHash: NotRequired[ContentHash]
+    """Hash of all entries of the archive except the lists of members and credentials. Two tenants with the same content have the same hash.
+    Absent for conversations of other products.
+    """
+    errors: Count
+    """Number of problems with the severity `error`."""
+    warnings: Count
+    """Number of problems with the severity `warning`."""
+
+
+class Export(TypedDict):
+    """An export into a ZIP archive."""
+
+    id: JobId
+    """ID of the export or import, and of its job. Cancel the job to stop it."""
+    state: TransferState
+    progress: float
+    """Finished share of the work, from 0 to 1."""
+    message: NotRequired[str]
+    """Current step of the work. Absent unless the state is `queued` or `running`."""
+    error: NotRequired[str]
+    """Reason for which it has failed, or for which it waits for another attempt."""
+    createdAt: Instant
+    """Time of the request."""
+    endedAt: NotRequired[Instant]
+    """Time at which it ended."""
+    what: ExportExtent
+    sessionId: NotRequired[SessionId]
+    """The session to export. Required if `what` is `session`, and not allowed otherwise."""
+    file: NotRequired[UploadedFile]
+    """The archive: an uploaded file that only the caller can read. Present when the state is `done`."""
+    expiresAt: NotRequired[Instant]
+    """Time at which the archive is deleted."""
+    report: NotRequired[TransferReport]
+    """Present when the state is `done`."""
+
+
+class ExportPage(TypedDict):
+    """A page of exports, newest first."""
+
+    items: list[Export]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 class FacetCount(TypedDict):
     """Number of results that have a value."""
 
@@ -3187,6 +3316,85 @@ class History(TypedDict):
     """`seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it."""
 
 
+ImportFormat: TypeAlias = Union[
+    str,
+    Literal["diminuendo"],
+    Literal["chatgpt"],
+    Literal["claude"],
+]
+"""Origin of an imported file. New versions of the gateway add formats."""
+
+
+class OmittedParts(TypedDict):
+    """Parts of conversations that were omitted for one reason."""
+
+    reason: str
+    """Kind of the parts, for example `messages of other branches`."""
+    count: Count
+    """Number of parts."""
+
+
+class ImportReport(TypedDict):
+    """Result of an import."""
+
+    counts: list[TransferCount]
+    """Numbers of items, for each kind of which there are any."""
+    bytes: Count
+    """Size of the content before compression, in bytes."""
+    contentHash: NotRequired[ContentHash]
+    """Hash of all entries of the archive except the lists of members and credentials. Two tenants with the same content have the same hash.
+    Absent for conversations of other products.
+    """
+    errors: Count
+    """Number of problems with the severity `error`."""
+    warnings: Count
+    """Number of problems with the severity `warning`."""
+    format: ImportFormat
+    sessionIds: list[SessionId]
+    """The first 100 sessions that were imported. Empty in a dry run."""
+    suggestedInvitations: list[ArchivedMember]
+    """Members of the exported tenant who are not members here. The import invites nobody."""
+    missingCredentials: list[CredentialName]
+    """Credentials of the exported tenant that are missing here. An archive never contains their values."""
+    omitted: list[OmittedParts]
+    """Parts of other products' conversations that have no counterpart in a session."""
+
+
+class Import(TypedDict):
+    """An import of an uploaded file."""
+
+    id: JobId
+    """ID of the export or import, and of its job. Cancel the job to stop it."""
+    state: TransferState
+    progress: float
+    """Finished share of the work, from 0 to 1."""
+    message: NotRequired[str]
+    """Current step of the work. Absent unless the state is `queued` or `running`."""
+    error: NotRequired[str]
+    """Reason for which it has failed, or for which it waits for another attempt."""
+    createdAt: Instant
+    """Time of the request."""
+    endedAt: NotRequired[Instant]
+    """Time at which it ended."""
+    fileId: FileId
+    """The imported file."""
+    fileName: str
+    """Name of the imported file."""
+    dryRun: bool
+    """Whether nothing is changed."""
+    report: NotRequired[ImportReport]
+    """Present when the state is `done`."""
+
+
+class ImportPage(TypedDict):
+    """A page of imports, newest first."""
+
+    items: list[Import]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 class InboxChange(TypedDict):
     """Number of items that a request has changed."""
 
@@ -3410,9 +3618,6 @@ class InvitationWithToken(TypedDict):
 
 IssuerUrl: TypeAlias = str
 """HTTP URL of an OpenID Connect issuer, without query and fragment."""
-
-JobId: TypeAlias = str
-"""ID of a job, assigned by the gateway."""
 
 JobType: TypeAlias = str
 """Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types."""
@@ -3828,6 +4033,14 @@ class NewDevice(TypedDict):
     """Capabilities of the device, defined by the client."""
 
 
+class NewExport(TypedDict):
+    """Request body for an export."""
+
+    what: ExportExtent
+    sessionId: NotRequired[SessionId]
+    """The session to export. Required if `what` is `session`, and not allowed otherwise."""
+
+
 class NewFileLink(TypedDict):
     """Request body for signing a link."""
 
@@ -3870,6 +4083,19 @@ class NewGrant(TypedDict):
     amount: CreditAmount
     note: NotRequired[str]
     """Reason of the grant, for example the number of an invoice."""
+
+
+class NewImport(TypedDict):
+    """Request body for an import."""
+
+    fileId: FileId
+    """An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON."""
+    dryRun: NotRequired[bool]
+    """Whether to check everything and change nothing."""
+    copyExisting: NotRequired[bool]
+    """Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped."""
+    agentType: NotRequired[AgentType]
+    """Agent that continues conversations of other products. By default that of sessions which are created without one."""
 
 
 class NewIntegration(TypedDict):
@@ -5140,6 +5366,28 @@ class SubscribeRoom(TypedDict):
     """Names of the events to receive from now on."""
 
 
+class TransferProblem(TypedDict):
+    """A bad entry of an archive, or an item that needs attention."""
+
+    severity: Literal["error", "warning"]
+    """`error` if something was left out, `warning` otherwise."""
+    entry: str
+    """Name of the entry in the archive, or of the imported file."""
+    position: NotRequired[Count]
+    """Number of the line, or of the conversation in the list, from 1. Absent if the problem concerns the whole entry."""
+    message: str
+    """Description of the problem."""
+
+
+class TransferProblemPage(TypedDict):
+    """A page of problems, in the order in which they were found."""
+
+    items: list[TransferProblem]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 class TriggerEvent(TypedDict):
     """Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender
     receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
@@ -5240,27 +5488,6 @@ class UnwatchSessions(TypedDict):
     type: Literal["unwatch_sessions"]
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
-
-
-class UploadedFile(TypedDict):
-    """An uploaded file. It belongs to the tenant, and its content never changes."""
-
-    id: FileId
-    name: str
-    """File name, without folders and control characters."""
-    mimeType: str
-    """Media type, for example `image/png`. Determined from the content, otherwise as declared by the client."""
-    size: Count
-    """Size in bytes."""
-    hash: ContentHash
-    createdBy: UserId
-    """User who uploaded the file."""
-    createdAt: Instant
-    """Time of the upload."""
-    expiresAt: NotRequired[Instant]
-    """Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it."""
-    deletedAt: NotRequired[Instant]
-    """Time at which the file was deleted. Present only in the list of deleted files."""
 
 
 class Upload(TypedDict):

@@ -1,0 +1,25 @@
+import { TransferJobs } from "../transfer/transfer-jobs.ts";
+import { ExportsOperations, ImportsOperations } from "../transfer/transfers-operations.ts";
+import type { Core } from "./core.ts";
+import type { Services } from "./services.ts";
+import type { SessionParts } from "./session-parts.ts";
+
+/** The endpoints of exports and imports. */
+export interface Transfers {
+  readonly exports: ExportsOperations;
+  readonly imports: ImportsOperations;
+}
+
+/** Creates the endpoints of exports and imports, and defines their jobs. */
+export function createTransfers(
+  { storage, catalogue, gate, now }: Core,
+  { uploads, directory, broadcaster }: SessionParts,
+  { jobs, automations, ...stores }: Pick<Services, "jobs" | "automations" | "configStore" | "members" | "roles" | "rooms" | "skills">,
+): Transfers {
+  const services = { ...stores, storage, catalogue, uploads, directory, broadcaster, automations: automations.stores, now };
+  const transfers = new TransferJobs(services);
+  jobs.defineJob(transfers.exporting);
+  jobs.defineJob(transfers.importing);
+  gate.addPart({ name: "imports", stop: (tenantId) => transfers.stop(tenantId), purge: (tenantId) => transfers.purge(tenantId) });
+  return { exports: new ExportsOperations(services), imports: new ImportsOperations(services) };
+}

@@ -1,0 +1,50 @@
+import { rmSync } from "node:fs";
+import { type DurableEventBody, logHead, serializeDurable } from "../../../generated/gateway/serializers.ts";
+import { wellFormedJson } from "../../../log/well-formed-json.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
+import { type ReadTurn, trackTurn } from "../../sessions/state/open-turn.ts";
+import type { Layout } from "../../storage/layout.ts";
+import { LogLoader } from "../../storage/log-loader.ts";
+import { relinkKeptFiles } from "../../workspace/kept-files.ts";
+import { logEnding } from "./log-ending.ts";
+
+/** Appends an event with its time in Unix milliseconds. */
+export type AppendEvent = (event: DurableEventBody, ts: number) => void;
+
+/** Location and identity of a session that is being built. */
+export interface SessionDraft {
+  /** Layout of the folder in which sessions wait until they are added. */
+  readonly staging: Layout;
+  readonly tenantId: string;
+  readonly record: SessionRecord;
+  /** ID by which the events link to stored files. */
+  readonly originalId: string;
+}
+
+/**
+ * Writes the database of an imported session. Removes the session's folder if that fails.
+ *
+ * @returns the record with the totals of the log
+ */
+export async function buildLog(draft: SessionDraft, write: (append: AppendEvent) => Promise<void> | void): Promise<SessionRecord> {
+  const { staging, tenantId, record, originalId } = draft;
+  const { id, epoch } = record;
+  const log = new LogLoader(staging.sessionDatabase(id), { sessionId: id, tenantId, epoch });
+  let openTurn: ReadTurn | null = null;
+  const append: AppendEvent = (event, ts) => {
+    // Serialize it again: SQLite and clients must read what was validated, also if the text had a key twice.
+    const json = wellFormedJson(serializeDurable(event, logHead(id, log.totals.lastSeq + 1, ts)));
+    log.add(event, ts, originalId === id ? json : relinkKeptFiles(json, originalId, id));
+    openTurn = trackTurn(openTurn, event);
+  };
+  try {
+    await write(append);
+    for (const event of logEnding(log.totals.status, openTurn)) append(event, log.totals.updatedAt);
+    log.finish();
+  } catch (error) {
+    log.close();
+    rmSync(staging.session(id), { recursive: true, force: true });
+    throw error;
+  }
+  return { ...record, ...log.totals, updatedAt: Math.max(record.updatedAt, log.totals.updatedAt) };
+}

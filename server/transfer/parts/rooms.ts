@@ -1,0 +1,40 @@
+import { randomUUID } from "node:crypto";
+import { requirePermission } from "../../request/authorize.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+import { withGatewayErrors } from "../../rooms/room-errors.ts";
+import { settingsOf } from "../../rooms/room-record.ts";
+import { definitionOf } from "../../rooms/room-resource.ts";
+import { userOf } from "../../rooms/room-user.ts";
+import type { ArchivePart } from "./archive-part.ts";
+
+/** Definitions of the rooms that members have created. Their events are not exported. */
+export const rooms: ArchivePart<"rooms"> = {
+  name: "rooms",
+  keyOf: ({ id }) => id,
+
+  async export({ rooms: directory, configStore, tenantId, membership }) {
+    if (!membership.may("room:read") || !(await configStore.mayHaveEntries())) return [];
+    const visible = (await directory.of(tenantId)).rooms.list(userOf(membership));
+    return visible
+      .filter((room) => !room.isInbox && room.definition.createdBy !== undefined)
+      .map((room) => ({ id: room.id, ...settingsOf(definitionOf(room).record) }))
+      .sort((one, other) => (one.id < other.id ? -1 : 1));
+  },
+
+  async importer({ rooms: directory, tenantId, membership, catalogue }) {
+    // Loaded on demand, because they need the compiler of schemas.
+    const { RoomChanges } = await import("../../rooms/room-changes.ts");
+    const { settingsProblems } = await import("../../rooms/check-settings.ts");
+    return async (room, { warn }) => {
+      requirePermission(membership, "room:create");
+      const tenant = await directory.of(tenantId);
+      if (tenant.rooms.get(room.id) !== undefined) return null;
+      const details = settingsProblems(room);
+      if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
+      const { agents = [] } = room;
+      for (const { agentType } of agents) catalogue.check(agentType);
+      if (agents.length > 0) warn(`The agents of the room "${room.id}" now act for you.`);
+      return () => withGatewayErrors(() => new RoomChanges(tenant, membership, catalogue).create(room, randomUUID()));
+    };
+  },
+};

@@ -1,0 +1,86 @@
+import { randomUUID } from "node:crypto";
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { LIMITS } from "../../generated/gateway/limits.ts";
+import { StorageError } from "../../log/storage-error.ts";
+import { type JobContext, type JobDefinition, JobError, LaterError } from "../jobs/job.ts";
+import { currentOrigin } from "../request/current-origin.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import { safeMessage } from "../security/error-message.ts";
+import { removeTree } from "../storage/remove-tree.ts";
+import type { Statement } from "../storage/requests.ts";
+import { Tally } from "./tally.ts";
+import { accessOf } from "./transfer-access.ts";
+import { TransferError } from "./transfer-error.ts";
+import type { TransferRun, TransferServices } from "./transfer-services.ts";
+import { type Direction, type ExportInput, endTransfer, type ImportInput, JOB_TYPES } from "./transfer-store.ts";
+
+const TIME_LIMIT_MS = 12 * 60 * 60 * 1000;
+/** Delay before a job checks again whether the one that runs has ended, in ms. */
+const WAIT_MS = 1000;
+
+/**
+ * The jobs of exports and imports. The gateway runs one of each at a time: each takes a processor, and imports compete for the IDs of
+ * sessions. Their code is loaded on first use.
+ */
+export class TransferJobs {
+  readonly #services: TransferServices;
+  readonly #running = new Map<Direction, { tenantId: string; ended: Promise<unknown> }>();
+
+  constructor(services: TransferServices) {
+    this.#services = services;
+  }
+
+  readonly exporting = this.#define<ExportInput>("export", async (input, run) => (await import("./export-job.ts")).runExport(input, run));
+  readonly importing = this.#define<ImportInput>("import", async (input, run) => (await import("./import-job.ts")).runImport(input, run));
+
+  /** Waits until the aborted jobs of a tenant have removed their files. */
+  async stop(tenantId: string): Promise<void> {
+    await Promise.all([...this.#running.values()].filter((job) => job.tenantId === tenantId).map(({ ended }) => ended));
+  }
+
+  /** Removes the folders of sessions that a killed import of a tenant has not added. */
+  async purge(tenantId: string): Promise<void> {
+    await (await import("./session-placement.ts")).removeUnregistered(this.#services.storage, tenantId);
+  }
+
+  #define<Input extends ExportInput | ImportInput>(
+    direction: Direction,
+    work: (input: Input, run: TransferRun) => Promise<Statement[]>,
+  ): JobDefinition<Input> {
+    const run = async (input: Input, context: JobContext) => {
+      if (this.#running.has(direction)) throw new LaterError(this.#services.now() + WAIT_MS, `Waiting for another ${direction}`);
+      const attempt = this.#attempt(direction, input, context, (prepared) => work(input, prepared));
+      this.#running.set(direction, { tenantId: context.tenantId, ended: Promise.allSettled([attempt]) });
+      return attempt.finally(() => this.#running.delete(direction));
+    };
+    return { type: JOB_TYPES[direction], timeLimit: TIME_LIMIT_MS, run };
+  }
+
+  async #attempt(
+    direction: Direction,
+    { by }: ExportInput | ImportInput,
+    context: JobContext,
+    work: (run: TransferRun) => Promise<Statement[]>,
+  ): Promise<Statement[]> {
+    const { storage, members, directory } = this.#services;
+    const { tenantId, job } = context;
+    // The next start empties `incoming`.
+    const folder = join(storage.layout.incoming, randomUUID());
+    const tally = new Tally();
+    try {
+      await directory.openTenant(tenantId);
+      const membership = accessOf(by, await members.current(tenantId, by.userId));
+      await mkdir(folder, { recursive: true });
+      const run = { ...this.#services, ...context, membership, folder, tally, root: storage.layout.root, limits: LIMITS };
+      return await currentOrigin.run(by.origin, () => work(run));
+    } catch (error) {
+      if (error instanceof StorageError && error.failure === "full") throw new JobError("The disk of the gateway is full.");
+      if (!(error instanceof TransferError || (error instanceof GatewayError && error.code === "FORBIDDEN"))) throw error;
+      // Another attempt would end the same way, so the job is done.
+      return endTransfer({ direction, id: job.id, origin: by.origin }, { error: safeMessage(error.message) }, tally.findings.problems);
+    } finally {
+      await removeTree(folder);
+    }
+  }
+}

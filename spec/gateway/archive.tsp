@@ -1,0 +1,225 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/**
+ * The JSON in an exported ZIP archive. Each list is an entry with one item per line, such as `projects.jsonl`, unless its description
+ * names other entries.
+ */
+@published
+model Archive {
+  /** The entry `manifest.json`. */
+  manifest: ArchiveManifest;
+
+  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}` and `baseline`. */
+  sessions?: ArchivedSession[];
+
+  /** The lines of the entries `sessions/{id}/events.jsonl`. */
+  events?: DurableEvent[];
+
+  /** Projects. */
+  projects?: Project[];
+
+  /** Uploaded files. Their content is in the entries `files/{hash}`. */
+  files?: ArchivedFile[];
+
+  /** Skills. Their files are in the entries `skills/{id}.zip`. */
+  skills?: ArchivedSkill[];
+
+  /** Automations. */
+  automations?: ArchivedAutomation[];
+
+  /** Configuration of the tenant, of projects and of sessions. */
+  settings?: ArchivedSetting[];
+
+  /** Roles of the tenant's own. */
+  roles?: ArchivedRole[];
+
+  /** Definitions of rooms, without their events. */
+  rooms?: NewRoom[];
+
+  /** Members of the tenant. */
+  members?: ArchivedMember[];
+
+  /** Credentials, without their values. */
+  credentials?: ArchivedCredential[];
+}
+
+/** List of all other entries of an archive. */
+model ArchiveManifest {
+  /** Identifies an archive of a gateway. */
+  format: "diminuendo";
+
+  /** Version of the format. A gateway rejects versions that it does not know. */
+  @minValue(1)
+  version: int32;
+
+  /** The entries, in the order of the archive. */
+  entries: ArchiveEntry[];
+}
+
+/** An entry of an archive. */
+model ArchiveEntry {
+  /** Path in the archive. */
+  name: string;
+
+  /** Size before compression, in bytes. */
+  size: Count;
+
+  hash: ContentHash;
+
+  /** Present for a workspace file that can be executed. */
+  executable?: true;
+}
+
+/** A session in an archive. Its status and its usage follow from its events. */
+model ArchivedSession {
+  id: SessionId;
+  name: SessionName;
+  agentType: AgentType;
+
+  /** Project that the session belongs to. */
+  projectId?: ProjectId;
+
+  /** Custom data of the client. */
+  @maxJsonBytes(16384)
+  metadata: Record<unknown>;
+
+  /** True if the session accepts no turns. */
+  archived: boolean;
+
+  /** Folder on the client's machine for which the session was opened. */
+  @maxLength(4096)
+  cwd?: string;
+
+  /** Repository in the workspace. */
+  repository?: SessionRepository;
+
+  /** User who created the session. */
+  createdBy: UserId;
+
+  /** Creation time. */
+  createdAt: Instant;
+
+  /** Time of the last change. */
+  updatedAt: Instant;
+
+  /** Folders of the workspace that contain no entry. */
+  emptyFolders: string[];
+
+  /** Versions of workspace files that no event has reported. */
+  baseline: ArchivedBaselineFile[];
+}
+
+/** A version of a workspace file that no event has reported. */
+model ArchivedBaselineFile {
+  /** Path in the workspace. */
+  path: string;
+
+  iteration: Iteration;
+
+  /** Size in bytes. */
+  size: Count;
+
+  hash: ContentHash;
+
+  /** Whether the file was removed. */
+  deleted: boolean;
+
+  /** Position of the content in the session's entry `baseline`; null if the content is not stored. */
+  offset: Count | null;
+}
+
+/** An uploaded file in an archive. */
+model ArchivedFile {
+  id: FileId;
+
+  /** File name. */
+  @minLength(1)
+  @maxLength(255)
+  name: string;
+
+  /** Media type. */
+  @maxLength(127)
+  mimeType: string;
+
+  hash: ContentHash;
+
+  /** User who uploaded the file. */
+  createdBy: UserId;
+
+  /** Time of the upload. */
+  createdAt: Instant;
+}
+
+/** A skill in an archive. */
+model ArchivedSkill {
+  id: SkillId;
+
+  /** Name of the skill, for people who read the archive. An import takes it from the files. */
+  name: string;
+
+  /** Whether the skill is enabled for the tenant. */
+  enabled: boolean;
+
+  /** User who added the skill. */
+  createdBy: UserId;
+}
+
+/** An automation in an archive, without its runs and secrets. */
+model ArchivedAutomation {
+  id: AutomationId;
+
+  /** Name, prompt, triggers and policies. */
+  definition: NewAutomation;
+
+  state: AutomationState;
+
+  /** Session in which all runs work. */
+  sessionId?: SessionId;
+
+  /** User for whom the automation acts. */
+  createdBy: UserId;
+
+  /** Creation time. */
+  createdAt: Instant;
+}
+
+/** An entry of the configuration in an archive. */
+model ArchivedSetting {
+  /** Owner of the entry. */
+  scope: "tenant" | "project" | "session";
+
+  /** ID of the project or session. */
+  id?: Uuid;
+
+  key: ConfigKey;
+
+  /** Value of the entry. */
+  value: unknown;
+
+  /** Time at which the entry is removed. */
+  expiresAt?: UnixMillis;
+}
+
+/** A role of the tenant's own in an archive. */
+model ArchivedRole {
+  name: RoleName;
+  ...NewRole;
+}
+
+/** A member of an exported tenant. */
+model ArchivedMember {
+  userId: UserId;
+
+  /** Email address. Absent if the gateway does not know it. */
+  @maxLength(320)
+  email?: string;
+
+  role: RoleName;
+}
+
+/** A credential of an exported tenant. */
+model ArchivedCredential {
+  name: CredentialName;
+}

@@ -1,0 +1,19 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Exports and imports. */
+@requirements("rest-v2")
+enum TransferRules {
+  /** An exported session that is imported again has the same conversation, and accepts turns. */
+  `REST-TRANSFER-1`,
+
+  /** A dry run names each bad entry, and imports nothing. */
+  `REST-TRANSFER-2`,
+
+  /** An import skips the sessions that the tenant has already, unless it is asked for copies. */
+  `REST-TRANSFER-3`,
+
+  /** An export of one session names it by `sessionId`, and other exports name none. */
+  `REST-TRANSFER-4`,
+}

@@ -1,0 +1,324 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** State of an export or import. */
+enum TransferState {
+  /** Waits for its turn, or for another attempt. */
+  queued,
+
+  /** Runs. */
+  running,
+
+  /** Has ended. Single items may have failed: see `report`. */
+  done,
+
+  /** Has failed as a whole: see `error`. */
+  failed,
+
+  /** Its job was cancelled. Items that were imported until then stay. */
+  cancelled,
+}
+
+/** Kind of the items that are exported or imported. New versions of the gateway add kinds. */
+union TransferKind {
+  string,
+  sessions: "sessions",
+  projects: "projects",
+  files: "files",
+  skills: "skills",
+  automations: "automations",
+  settings: "settings",
+  roles: "roles",
+  rooms: "rooms",
+}
+
+/** Numbers of the items of one kind. */
+model TransferCount {
+  kind: TransferKind;
+
+  /** Items that were exported or imported. In a dry run, those that would be. */
+  done: Count;
+
+  /** Items that were not imported because the tenant has them already. */
+  existing: Count;
+
+  /** Items that were left out because of an error. */
+  failed: Count;
+}
+
+/** Result of an export. */
+model TransferReport {
+  /** Numbers of items, for each kind of which there are any. */
+  counts: TransferCount[];
+
+  /** Size of the content before compression, in bytes. */
+  bytes: Count;
+
+  /**
+   * Hash of all entries of the archive except the lists of members and credentials. Two tenants with the same content have the same hash.
+   * Absent for conversations of other products.
+   */
+  contentHash?: ContentHash;
+
+  /** Number of problems with the severity `error`. */
+  errors: Count;
+
+  /** Number of problems with the severity `warning`. */
+  warnings: Count;
+}
+
+/** Origin of an imported file. New versions of the gateway add formats. */
+union ImportFormat {
+  string,
+  diminuendo: "diminuendo",
+  chatgpt: "chatgpt",
+  claude: "claude",
+}
+
+/** Result of an import. */
+model ImportReport {
+  ...TransferReport;
+  format: ImportFormat;
+
+  /** The first 100 sessions that were imported. Empty in a dry run. */
+  sessionIds: SessionId[];
+
+  /** Members of the exported tenant who are not members here. The import invites nobody. */
+  suggestedInvitations: ArchivedMember[];
+
+  /** Credentials of the exported tenant that are missing here. An archive never contains their values. */
+  missingCredentials: CredentialName[];
+
+  /** Parts of other products' conversations that have no counterpart in a session. */
+  omitted: OmittedParts[];
+}
+
+/** Parts of conversations that were omitted for one reason. */
+model OmittedParts {
+  /** Kind of the parts, for example `messages of other branches`. */
+  reason: string;
+
+  /** Number of parts. */
+  count: Count;
+}
+
+/** A bad entry of an archive, or an item that needs attention. */
+model TransferProblem {
+  /** `error` if something was left out, `warning` otherwise. */
+  severity: "error" | "warning";
+
+  /** Name of the entry in the archive, or of the imported file. */
+  entry: string;
+
+  /** Number of the line, or of the conversation in the list, from 1. Absent if the problem concerns the whole entry. */
+  position?: Count;
+
+  /** Description of the problem. */
+  message: string;
+}
+
+/** A page of problems, in the order in which they were found. */
+model TransferProblemPage is Page<TransferProblem>;
+
+/** Fields that exports and imports share. */
+model Transfer {
+  /** ID of the export or import, and of its job. Cancel the job to stop it. */
+  id: JobId;
+
+  state: TransferState;
+
+  /** Finished share of the work, from 0 to 1. */
+  @minValue(0)
+  @maxValue(1)
+  progress: float64;
+
+  /** Current step of the work. Absent unless the state is `queued` or `running`. */
+  message?: string;
+
+  /** Reason for which it has failed, or for which it waits for another attempt. */
+  error?: string;
+
+  /** Time of the request. */
+  createdAt: Instant;
+
+  /** Time at which it ended. */
+  endedAt?: Instant;
+}
+
+/** Extent of an export. */
+enum ExportExtent {
+  /** Sessions, projects, files, skills, automations, settings, roles, definitions of rooms, and the names of members and credentials. */
+  tenant,
+
+  /** All sessions, with their events, workspaces, versions of files and settings. */
+  sessions,
+
+  /** One session. */
+  session,
+}
+
+/** Request body for an export. */
+model NewExport {
+  what: ExportExtent;
+
+  /** The session to export. Required if `what` is `session`, and not allowed otherwise. */
+  sessionId?: SessionId;
+}
+
+/** An export into a ZIP archive. */
+model Export {
+  ...Transfer;
+  ...NewExport;
+
+  /** The archive: an uploaded file that only the caller can read. Present when the state is `done`. */
+  file?: UploadedFile;
+
+  /** Time at which the archive is deleted. */
+  expiresAt?: Instant;
+
+  /** Present when the state is `done`. */
+  report?: TransferReport;
+}
+
+/** A page of exports, newest first. */
+model ExportPage is Page<Export>;
+
+/** Request body for an import. */
+model NewImport {
+  /** An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON. */
+  fileId: FileId;
+
+  /** Whether to check everything and change nothing. */
+  dryRun?: boolean = false;
+
+  /** Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. */
+  copyExisting?: boolean = false;
+
+  /** Agent that continues conversations of other products. By default that of sessions which are created without one. */
+  agentType?: AgentType;
+}
+
+/** An import of an uploaded file. */
+model Import {
+  ...Transfer;
+
+  /** The imported file. */
+  fileId: FileId;
+
+  /** Name of the imported file. */
+  fileName: string;
+
+  /** Whether nothing is changed. */
+  dryRun: boolean;
+
+  /** Present when the state is `done`. */
+  report?: ImportReport;
+}
+
+/** A page of imports, newest first. */
+model ImportPage is Page<Import>;
+
+/** Data of the journal's entries about exports and imports. Their subject is `exports/{id}` or `imports/{id}`. */
+model TransferEntries {
+  /** An export was requested. */
+  `export.created`: NewExport;
+
+  /** The archive of an export is ready. */
+  `export.completed`: TransferEntryData;
+
+  /** An export has failed because it exceeds a limit, or because its caller has lost a permission. */
+  `export.failed`: {};
+
+  /** An import was requested. */
+  `import.created`: {
+    fileId: FileId;
+
+    /** Whether nothing is changed. */
+    dryRun: boolean;
+  };
+
+  /** An import has ended. */
+  `import.completed`: TransferEntryData;
+
+  /** An import has failed because its file cannot be read, or because its caller has lost a permission. */
+  `import.failed`: {};
+}
+
+/** Data of entries about completed exports and imports. */
+model TransferEntryData {
+  /** Number of problems with the severity `error`. */
+  errors: Count;
+}
+
+/** Exports of the caller. They run as jobs, and are listed for 30 days. */
+@route("/api/v1/exports")
+@tag("Export and import")
+interface Exports {
+  /** Lists the exports of the caller, newest first. */
+  @get
+  @permission(Permission.sessionRead)
+  list(...PageRequest): ExportPage | Problem;
+
+  /**
+   * Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
+   * and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
+   */
+  @post
+  @expensive
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFLICT)
+  create(...IdempotentRequest, @body body: NewExport): Created<Export> | Problem;
+
+  /** Returns an export with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user. */
+  @get
+  @route("/{exportId}")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND)
+  read(@path exportId: JobId): Versioned<Export> | NotModified | Problem;
+
+  /** Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done. */
+  @get
+  @route("/{exportId}/problems")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND)
+  problems(@path exportId: JobId, ...PageRequest): TransferProblemPage | Problem;
+}
+
+/** Imports of the caller. They run as jobs, and are listed for 30 days. */
+@route("/api/v1/imports")
+@tag("Export and import")
+interface Imports {
+  /** Lists the imports of the caller, newest first. */
+  @get
+  @permission(Permission.sessionRead)
+  list(...PageRequest): ImportPage | Problem;
+
+  /**
+   * Starts the import of an uploaded file. It adds what the tenant lacks and replaces nothing. Each item requires the permissions of the
+   * request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
+   * of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
+   * imports that have not ended.
+   */
+  @post
+  @expensive
+  @permission(Permission.sessionCreate)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.FILE_NOT_FOUND, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT)
+  create(...IdempotentRequest, @body body: NewImport): Created<Import> | Problem;
+
+  /** Returns an import with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user. */
+  @get
+  @route("/{importId}")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND)
+  read(@path importId: JobId): Versioned<Import> | NotModified | Problem;
+
+  /** Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done. */
+  @get
+  @route("/{importId}/problems")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND)
+  problems(@path importId: JobId, ...PageRequest): TransferProblemPage | Problem;
+}
