@@ -6,11 +6,13 @@ import { PEOPLE_COMMANDS } from "./definitions/people-commands.ts";
 import { REPORTS_COMMANDS } from "./definitions/reports-commands.ts";
 import { RESOURCES_COMMANDS } from "./definitions/resources-commands.ts";
 import { SESSIONS_COMMANDS } from "./definitions/sessions-commands.ts";
+import { UPLOADS_COMMANDS } from "./definitions/uploads-commands.ts";
 
 /** All commands, for parsing, help and completion. `commands/main.ts` and `diminuendo.js` run them. */
 export const COMMANDS: readonly Command[] = [
   ...EVERYDAY_COMMANDS,
   ...SESSIONS_COMMANDS,
+  ...UPLOADS_COMMANDS,
   ...PEOPLE_COMMANDS,
   ...RESOURCES_COMMANDS,
   ...BACKGROUND_COMMANDS,

@@ -2,6 +2,7 @@ import type { Mutant } from "./mutant.ts";
 import { changed, onHttp, onServerFrame } from "./tamper.ts";
 
 const CONTENT = /^\/api\/v1\/files\/[^/]+\/content$/;
+const LINKS = "/api/v1/links/";
 
 /** Servers that violate the requirements for uploaded files, and for restoring files and taking back turns. */
 export const UPLOAD_MUTANTS: readonly Mutant[] = [
@@ -18,6 +19,29 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "upload-not-shown", rule: "REST-UPLOAD-3", about: "The start of a turn lacks its attachments." }, (frame) =>
     frame["type"] === "turn_started" ? changed(frame, { attachments: undefined }) : frame,
   ),
+  onHttp({ name: "any-offset-accepted", rule: "REST-UPLOAD-4", about: "Reports success for bytes at a wrong offset." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "PATCH" && path.startsWith("/api/v1/uploads/") && answer.status === 409
+        ? { status: 204, headers: { "upload-offset": "3", "upload-expires": new Date().toUTCString() }, body: "" }
+        : answer,
+  })),
+  onHttp({ name: "signature-ignored", rule: "REST-UPLOAD-5", about: "Serves the last valid link in place of an altered one." }, () => {
+    let valid: string | undefined;
+    return {
+      request: (request) => (request.path.startsWith(LINKS) ? { ...request, path: valid ?? request.path } : request),
+      answer({ path }, answer) {
+        if (path.startsWith(LINKS) && answer.status === 200) valid = path;
+        return answer;
+      },
+    };
+  }),
+  onHttp({ name: "permanent-ignored", rule: "REST-UPLOAD-6", about: "Keeps a file that is deleted permanently." }, () => ({
+    request: (request) => ({ ...request, path: request.path.replace("?permanent=true", "") }),
+  })),
+  onHttp({ name: "uploads-reserve-nothing", rule: "REST-UPLOAD-7", about: "Does not count unfinished uploads." }, () => ({
+    request: (request) =>
+      request.headers["upload-length"] === "3" ? { ...request, headers: { ...request.headers, "upload-length": "0" } } : request,
+  })),
   onServerFrame(
     { name: "rewind-keeps-the-files", rule: "WS-REWIND-1", about: "Files keep their content when turns are taken back." },
     (frame) => (frame["type"] === "file_content" && frame["content"] === "one" ? changed(frame, { content: "two" }) : frame),

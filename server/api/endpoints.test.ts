@@ -108,7 +108,7 @@ test("every endpoint answers with its status, its headers, and a body of its typ
   const begun = await gateway.request("POST", "/api/v1/uploads", { token, headers: TUS });
   const { id: uploadId } = (await begun.json()) as { id: string };
   const signed = await gateway.request("POST", `/api/v1/files/${fileId}/sign`, { token, body: {} });
-  const link = ((await signed.json()) as { url: string }).url.split("/").at(-1) ?? "";
+  const { token: link } = (await signed.json()) as { token: string };
   const skillForm = {
     ...form,
     body: '--b\r\nContent-Disposition: form-data; name="file"; filename="SKILL.md"\r\n\r\n---\nname: a\ndescription: a\n---\r\n--b--',

@@ -45,7 +45,7 @@ export class FileLinks implements rest.FileLinksOperations<Call> {
     const data = { expiresAt: new Date(signed.expiresAt).toISOString() };
     const entry = eventEntry(origin, { type: "file.signed", subject: `files/${fileId}`, data, before: null, after: data });
     await uploads.transact(tenantId, [entry]);
-    return { url: `${http.gatewayUrl}${PATHS["FileLinks.content"].replace("{token}", signed.token)}`, ...data };
+    return { url: `${http.gatewayUrl}${PATHS["FileLinks.content"].replace("{token}", signed.token)}`, token: signed.token, ...data };
   }
 
   async content({ token, ...wanted }: rest.FileLinksContentInput, { http }: Call) {

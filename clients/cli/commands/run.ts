@@ -1,6 +1,3 @@
-import { openAsBlob } from "node:fs";
-import { stat } from "node:fs/promises";
-import { basename } from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { type Attachment, DiminuendoClient } from "../../typescript/src/index.ts";
 import { UsageError } from "../arguments.ts";
@@ -8,6 +5,7 @@ import type { CommandLine } from "../command-line.ts";
 import { connect, unreachableFor } from "../connection.ts";
 import { defaultAgent } from "../default-agent.ts";
 import type { ExitCode } from "../exit-codes.ts";
+import { type LocalFile, localFile, uploadLocalFile } from "../local-file.ts";
 import { connectionOf } from "../logins.ts";
 import { readRepository } from "../repository.ts";
 import { restClient } from "./rest-client.ts";
@@ -58,16 +56,15 @@ async function upload(line: CommandLine): Promise<Attachment[]> {
   const paths = line.texts("attach");
   if (paths.length === 0) return [];
   const files = await Promise.all(paths.map(fileAt));
-  const { body } = await restClient(line).files.create({ body: files });
-  return body.items.map(({ id }) => ({ fileId: id }));
+  const rest = restClient(line);
+  const attachments: Attachment[] = [];
+  for (const file of files) attachments.push({ fileId: (await uploadLocalFile(rest, file)).id });
+  return attachments;
 }
 
 /** Opens a file. Its content is read when it is sent. @throws UsageError */
-async function fileAt(path: string): Promise<File> {
-  const isFile = await stat(path).then(
-    (found) => found.isFile(),
-    () => false,
-  );
-  if (!isFile) throw new UsageError(`--attach cannot find the file ${path}.`);
-  return new File([await openAsBlob(path)], basename(path));
+async function fileAt(path: string): Promise<LocalFile> {
+  const file = await localFile(path);
+  if (file === null) throw new UsageError(`--attach cannot find the file ${path}.`);
+  return file;
 }

@@ -105,6 +105,7 @@ const LATER = {
   skills: async () => (await import("./skills/skills-page.tsx")).SkillsPage,
   keys: async () => (await import("./access/keys-page.tsx")).KeysPage,
   integrations: async () => (await import("./integrations/integrations-page.tsx")).IntegrationsPage,
+  uploads: async () => (await import("./uploads/uploads-page.tsx")).UploadsPage,
   webhooks: async () => (await import("./webhooks/webhooks-page.tsx")).WebhooksPage,
   credentials: async () => (await import("./credentials/credentials-page.tsx")).CredentialsPage,
   usage: async () => (await import("./usage/usage-page.tsx")).UsagePage,

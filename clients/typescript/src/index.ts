@@ -26,6 +26,7 @@ export type { Answer as RestAnswer, RequestOptions, RestFiles, RestPages } from 
 export { RestClient } from "./rest/rest-client.ts";
 export { RestError, UnexpectedAnswerError } from "./rest/rest-errors.ts";
 export type { RestOptions } from "./rest/rest-transport.ts";
+export type { UploadOptions, UploadSource } from "./rest/upload-file.ts";
 export type { ConnectingOptions } from "./shared/connection-options.ts";
 export * from "./shared/errors.ts";
 export type { ClientState, StateChange } from "./shared/link.ts";

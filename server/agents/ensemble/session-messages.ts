@@ -1,8 +1,15 @@
-import { readFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import type { UserModelMessage } from "ai";
 import type { Media } from "../../../generated/gateway/types.ts";
 import { nullIfMissing } from "../../workspace/workspace-path.ts";
-import { AgentError, type Conversation, type ConversationEvent, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
+import {
+  AgentError,
+  type Conversation,
+  type ConversationEvent,
+  type LocalAttachment,
+  type TurnInput,
+  type TurnOutput,
+} from "../runtime/agent-runtime.ts";
 import { storeAttachment } from "../runtime/store-attachment.ts";
 import { filePart, isShown, type UserPart, userMessage } from "./model-messages.ts";
 import { type Transcript, transcript } from "./transcript.ts";
@@ -40,12 +47,17 @@ export async function earlierMessages(conversation: Conversation, afterSeq: numb
 export async function promptMessage({ text, attachments }: TurnInput, root: string, output: TurnOutput): Promise<UserModelMessage> {
   const files: UserPart[] = [];
   for (const attachment of attachments) {
-    const bytes = "data" in attachment ? Buffer.from(attachment.data, "base64") : await readFile(attachment.path).catch(nullIfMissing);
+    const bytes = "data" in attachment ? Buffer.from(attachment.data, "base64") : await readIfSmall(attachment).catch(nullIfMissing);
     if (bytes === null) throw new AgentError({ code: "FILE_NOT_FOUND", message: `The attachment "${attachment.name}" no longer exists.` });
-    const part = filePart(attachment, bytes, null);
+    const part = filePart(attachment, bytes ?? null, null);
     files.push(isShown(part) ? part : filePart(attachment, null, (await storeAttachment(attachment, root, output)).path));
   }
   return userMessage(text, files);
+}
+
+/** Returns the content of an attachment; undefined if it is too large for any model. Fails if the file is missing. */
+async function readIfSmall({ path }: LocalAttachment): Promise<Buffer | undefined> {
+  return (await stat(path)).size > FILE_BYTES ? undefined : readFile(path);
 }
 
 function mediaOf(event: ConversationEvent): Media[] {

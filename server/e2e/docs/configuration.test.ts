@@ -7,6 +7,8 @@ const LIMITS = { RATE_LIMIT_READ: "600", RATE_LIMIT_WRITE: "120", RATE_LIMIT_EXP
 /** A value for each variable that does not take the address of a server. */
 const EXAMPLES: Readonly<Record<string, string>> = {
   AUTH_TENANT: "acme",
+  OBJECTS_URL: "s3://bucket",
+  MAX_FILE_QUOTA: "20GiB",
   TRUSTED_PROXIES: "10.0.0.7",
   SMTP_URL: "smtps://mail.example.com",
   ...LIMITS,

@@ -21,6 +21,8 @@ export interface AttachedFile {
 type StoredFile = Pick<AttachedFile, "name" | "size" | "isShared"> & { readonly fileId: string };
 
 const drafts = new Map<string, Signal<readonly AttachedFile[]>>();
+/** Ends running uploads. */
+const cancellations = new WeakMap<AttachedFile["uploaded"], AbortController>();
 let lastId = 0;
 
 /** Returns the files of a draft; see `draftOf`. Those that are uploaded survive a reload. */
@@ -69,6 +71,7 @@ export function attachAgain(media: readonly Media[] = []): AttachedFile[] {
 export function detach(files: readonly AttachedFile[]): void {
   for (const file of files) {
     release(file);
+    cancellations.get(file.uploaded)?.abort();
     // The gateway deletes unused files later, too.
     if (!file.isShared) file.uploaded.then(deleteFile).catch(() => undefined);
   }
@@ -92,10 +95,12 @@ export function attachmentsOf(attached: readonly AttachedFile[]): Promise<Attach
 }
 
 function upload(file: File | Promise<File>): Promise<string> {
+  const cancellation = new AbortController();
   const uploaded = connected().then(async () => {
     const { rest } = await import("./rest.ts");
-    return (await rest.files.create({ body: await file })).body.id;
+    return (await rest.uploadFile(await file, { signal: cancellation.signal })).id;
   });
+  cancellations.set(uploaded, cancellation);
   // The person learns of a failure from the chip of the file, and when the message is sent.
   uploaded.catch(() => undefined);
   return uploaded;
@@ -103,7 +108,7 @@ function upload(file: File | Promise<File>): Promise<string> {
 
 async function deleteFile(fileId: string): Promise<void> {
   const { rest } = await import("./rest.ts");
-  await rest.files.delete({ fileId });
+  await rest.files.delete({ fileId, permanent: true });
 }
 
 function uploadedFile({ fileId, ...file }: StoredFile): AttachedFile {

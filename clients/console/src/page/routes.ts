@@ -9,6 +9,7 @@ const ADDRESSES = {
   members: "settings/members",
   roles: "settings/roles",
   skills: "settings/skills",
+  uploads: "settings/files",
   keys: "settings/keys",
   integrations: "settings/integrations",
   webhooks: "settings/webhooks",

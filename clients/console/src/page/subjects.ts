@@ -12,6 +12,8 @@ export function routeAbout(subject: string): Route | null {
       return { page: "automation-run", runId: id };
     case "jobs":
       return { page: "jobs" };
+    case "files":
+      return { page: "uploads" };
     case "webhooks":
       return { page: "webhooks" };
     case "billing":

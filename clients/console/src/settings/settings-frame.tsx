@@ -21,6 +21,7 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
     { page: "members", name: text.members, isShown: may("member:read") },
     { page: "roles", name: text.rolesPage, isShown: may("member:read") },
     { page: "skills", name: text.skills, isShown: may("skill:read") },
+    { page: "uploads", name: text.filesPage, isShown: may("file:read") },
     { page: "keys", name: text.apiKeys, isShown: may("config:write") },
     { page: "credentials", name: text.credentials, isShown: may("credential:read") },
     { page: "usage", name: text.usage, isShown: may("billing:read") },

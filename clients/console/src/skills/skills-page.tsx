@@ -12,6 +12,7 @@ import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { skillsText as text } from "../texts/skills.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { DropArea } from "../ui/drop-area.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { FolderButton } from "./folder-button.tsx";
 import { droppedForm } from "./skill-form.ts";
@@ -49,7 +50,6 @@ function Skills(): JSX.Element {
 function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
   const skills = useSkills(scope);
   const [deleted, setDeleted] = useState<Skill | null>(null);
-  const [isOver, setOver] = useState(false);
   const { run, isBusy, problem } = useAction();
   const mayWrite = may("skill:write");
   const upload = (form: FormData | Promise<FormData>, replaced?: Skill) =>
@@ -63,20 +63,8 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
       announce(replaced === undefined ? text.added(name) : text.replaced(name));
       skills.reload();
     });
-  const over = (event: DragEvent) => {
-    if (!mayWrite || !event.dataTransfer?.types.includes("Files")) return;
-    event.preventDefault();
-    setOver(true);
-  };
-  const drop = (event: DragEvent) => {
-    setOver(false);
-    if (!mayWrite || event.dataTransfer === null) return;
-    event.preventDefault();
-    upload(droppedForm(event.dataTransfer));
-  };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the buttons do the same as dropping
-    <div class={`drop-area ${isOver ? "over" : ""}`} onDragOver={over} onDragLeave={() => setOver(false)} onDrop={drop}>
+    <DropArea isEnabled={mayWrite} onDrop={(data) => upload(droppedForm(data))}>
       <ListSection
         title={general.skills}
         description={text.why}
@@ -120,6 +108,6 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
           <p>{text.deleteWhy}</p>
         </ConfirmDialog>
       )}
-    </div>
+    </DropArea>
   );
 }

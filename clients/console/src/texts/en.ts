@@ -288,6 +288,7 @@ export const text = {
   skills: "Skills",
   apiKeys: "API keys",
   integrations: "Integrations",
+  filesPage: "Files",
   webhooks: "Webhooks",
   credentials: "Credentials",
   jobs: "Jobs",

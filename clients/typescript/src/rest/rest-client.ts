@@ -1,9 +1,11 @@
 import { EVENT_STREAM_ROUTES, RestResources } from "../generated/rest-resources.ts";
+import type { UploadedFile } from "../generated/types.ts";
 import type { Cursor } from "../shared/session-cursor.ts";
 import { type ActivityItem, followActivity, followEvents, type StreamItem } from "./event-stream.ts";
 import { type AuditItem, type FollowAuditInput, type FollowJournalInput, followEntries, type JournalItem } from "./journal-stream.ts";
 import type { RequestOptions } from "./rest-caller.ts";
 import { type RestOptions, RestTransport } from "./rest-transport.ts";
+import { type UploadOptions, type UploadSource, uploadFile } from "./upload-file.ts";
 
 /**
  * A client of the gateway's REST API, with a method for each endpoint.
@@ -19,6 +21,15 @@ export class RestClient extends RestResources {
     const transport = new RestTransport(options);
     super(transport);
     this.#transport = transport;
+  }
+
+  /**
+   * Uploads a file. A large one is sent in parts, and continues after lost connections and restarts of the gateway.
+   *
+   * @throws RestError FILE_TOO_LARGE, QUOTA_EXCEEDED, FORBIDDEN; the last temporary error after `patienceMs`; the signal's reason
+   */
+  uploadFile(source: UploadSource, options: UploadOptions = {}): Promise<UploadedFile> {
+    return uploadFile(this, this.#transport.delays, source, options);
   }
 
   /**

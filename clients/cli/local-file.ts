@@ -1,0 +1,54 @@
+import { open, stat } from "node:fs/promises";
+import { basename, resolve } from "node:path";
+import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "../typescript/src/index.ts";
+import { sizeText } from "../typescript/src/view/size-text.ts";
+import { CommandError } from "./failure.ts";
+import { oneLine } from "./style.ts";
+
+const NAME_LENGTH = 40;
+
+/** A file of this machine as the source of an upload. */
+export interface LocalFile extends UploadSource {
+  readonly name: string;
+  /** Changes when the content does. */
+  readonly resumeKey: string;
+}
+
+/** Returns a file; null if there is none. Its content is read when it is sent. Unlike `openAsBlob`, this reads beyond 4 GiB. */
+export async function localFile(path: string): Promise<LocalFile | null> {
+  const found = await stat(path).catch(() => null);
+  if (!found?.isFile()) return null;
+  const read = async (start: number, end: number) => {
+    const file = await open(path);
+    try {
+      const bytes = new Uint8Array(end - start);
+      const { bytesRead } = await file.read(bytes, 0, bytes.length, start);
+      const isSame = bytesRead === bytes.length && (await file.stat()).mtimeMs === found.mtimeMs;
+      if (!isSame) throw new CommandError(`${oneLine(path, 200)} has changed while it was uploaded. Upload it again.`);
+      return bytes.buffer;
+    } finally {
+      await file.close();
+    }
+  };
+  return {
+    name: basename(path),
+    size: found.size,
+    resumeKey: `${resolve(path)} ${found.mtimeMs}`,
+    slice: (start, end) => ({ arrayBuffer: () => read(start, end) }),
+  };
+}
+
+/** Uploads a file, and continues an earlier upload of it. Shows the progress on a terminal. */
+export async function uploadLocalFile(rest: RestClient, file: LocalFile, options: UploadOptions = {}): Promise<UploadedFile> {
+  const { stderr } = process;
+  const show = (text: string) => {
+    if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, stderr.columns - 1)}`);
+  };
+  const onProgress = (sent: number) =>
+    show(`${oneLine(file.name, NAME_LENGTH)}  ${Math.floor((100 * sent) / (file.size || 1))}% of ${sizeText(file.size)}`);
+  try {
+    return await rest.uploadFile(file, { resumeKey: file.resumeKey, onProgress, ...options });
+  } finally {
+    show("");
+  }
+}

@@ -1,0 +1,145 @@
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { UploadedFile } from "../../../typescript/src/index.ts";
+import { sizeText } from "../../../typescript/src/view/size-text.ts";
+import { ListSection } from "../access/list-section.tsx";
+import { useMembers } from "../access/use-access.ts";
+import { identity, may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { announce } from "../page/announce.ts";
+import { attempt } from "../page/problems.ts";
+import { ROOT } from "../page/root.ts";
+import { saveFrom } from "../page/save-file.ts";
+import { text as general } from "../texts/en.ts";
+import { dateOf } from "../texts/format.ts";
+import { containsWords } from "../texts/search.ts";
+import { uploadsText as text } from "../texts/uploads.ts";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { Menu } from "../ui/menu.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { LinkDialog } from "./link-dialog.tsx";
+import { fileChanges } from "./transfers.ts";
+
+/** Number of files that are loaded at once. */
+const PAGE = 200;
+
+/** The files of the tenant, or the deleted ones. @param action button beside the title */
+export function FileList({ deleted, action }: { deleted: boolean; action?: ComponentChildren }): JSX.Element | null {
+  const [wanted, setWanted] = useState(PAGE);
+  const { value, problem } = useLoaded(() => newestFiles(deleted, wanted), [fileChanges.value, wanted]);
+  const members = useMembers().value ?? [];
+  const [task, setTask] = useState<{ name: "link" | "purge"; file: UploadedFile } | null>(null);
+  const close = () => setTask(null);
+  if (deleted && problem === null && !value?.files.length) return null;
+  return (
+    <>
+      <ListSection
+        title={deleted ? text.deleted : general.filesPage}
+        description={deleted ? text.deletedWhy : text.why}
+        list={{ value: value?.files ?? null, problem, reload: () => fileChanges.value++ }}
+        empty={text.none}
+        searchLabel={text.find}
+        matches={({ name }, search) => containsWords(name, search)}
+        action={action}
+        footer={
+          value?.hasMore && (
+            <div class="setting">
+              <button type="button" class="button" onClick={() => setWanted(wanted + PAGE)}>
+                {text.more}
+              </button>
+            </div>
+          )
+        }
+      >
+        {(file) => (
+          <FileRow
+            key={file.id}
+            file={file}
+            creator={members.find(({ userId }) => userId === file.createdBy)?.email || file.createdBy}
+            onTask={(name) => setTask({ name, file })}
+          />
+        )}
+      </ListSection>
+      {task?.name === "link" && <LinkDialog file={task.file} onClose={close} />}
+      {task?.name === "purge" && (
+        <ConfirmDialog
+          title={text.purgeTitle(task.file.name)}
+          action={text.purge}
+          cancel={text.cancel}
+          isDangerous
+          onConfirm={() => changed(rest.files.delete({ fileId: task.file.id, permanent: true }), text.wasDeleted(task.file.name))}
+          onClose={close}
+        >
+          <p>{text.purgeWhy}</p>
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}
+
+interface FileRowProperties {
+  readonly file: UploadedFile;
+  readonly creator: string;
+  readonly onTask: (name: "link" | "purge") => void;
+}
+
+function FileRow({ file, creator, onTask }: FileRowProperties): JSX.Element {
+  const { id: fileId, name, size, createdBy, createdAt, expiresAt, deletedAt } = file;
+  const mayDelete = may("file:write") && (createdBy === identity.value?.userId || may("file:manage"));
+  const expiry = expiresAt === undefined ? [] : [deletedAt === undefined ? text.expires(expiresAt) : text.removed(expiresAt)];
+  const actions: readonly (readonly [label: string, run: () => void] | false)[] =
+    deletedAt === undefined
+      ? [
+          [text.download, () => attempt(download(file))],
+          [text.link, () => onTask("link")],
+          mayDelete && [text.delete, () => attempt(changed(rest.files.delete({ fileId }), text.wasDeleted(name)))],
+        ]
+      : [
+          [text.restore, () => attempt(changed(rest.files.restore({ fileId }), text.wasRestored(name)))],
+          [text.purge, () => onTask("purge")],
+        ];
+  return (
+    <div class="setting upload">
+      <div>
+        <span dir="auto">{name}</span>
+        <p class="soft">{[sizeText(size), creator, dateOf(createdAt), ...expiry].join(" · ")}</p>
+      </div>
+      <Menu label={text.actionsFor(name)} icon="more">
+        {actions.map(
+          (action) =>
+            action && (
+              <button key={action[0]} type="button" onClick={action[1]}>
+                {action[0]}
+              </button>
+            ),
+        )}
+      </Menu>
+    </div>
+  );
+}
+
+/** Downloads a file by a link, so that the browser streams it to the disk. */
+async function download({ id: fileId, name }: UploadedFile): Promise<void> {
+  const { body } = await rest.files.sign({ fileId, body: {} });
+  // Browsers save under a given name only from the origin of the page, which may differ from the public URL.
+  saveFrom(new URL(`api/v1/links/${body.token}`, ROOT).href, name);
+}
+
+async function changed(change: Promise<unknown>, outcome: string): Promise<void> {
+  try {
+    await change;
+    announce(outcome);
+  } finally {
+    // After a failure, too: somebody else may have changed the file.
+    fileChanges.value++;
+  }
+}
+
+async function newestFiles(deleted: boolean, count: number): Promise<{ files: UploadedFile[]; hasMore: boolean }> {
+  const files: UploadedFile[] = [];
+  for await (const file of rest.files.list({ deleted, limit: PAGE })) {
+    if (files.length === count) return { files, hasMore: true };
+    files.push(file);
+  }
+  return { files, hasMore: false };
+}

@@ -1,0 +1,76 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { requested } from "../access/requested.ts";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { Section } from "../settings/row.tsx";
+import { uploadsText as text } from "../texts/uploads.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Failure } from "../ui/failure.tsx";
+import { Field, Form } from "../ui/form.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { fileChanges } from "./transfers.ts";
+
+const GIB = 1024 ** 3;
+/** Share of the quota from which the bar warns. */
+const NEARLY_FULL = 0.9;
+
+/** The quota of the tenant, and how much of it is used. */
+export function StorageCard(): JSX.Element {
+  const { value: usage, problem } = useLoaded(async () => (await rest.files.usage()).body, [fileChanges.value]);
+  const [isChanging, setChanging] = useState(false);
+  if (problem !== null) return <Failure message={problem.message} onRetry={() => fileChanges.value++} />;
+  if (usage === null) {
+    return (
+      <Section title={text.storage}>
+        <Skeleton lines={2} />
+      </Section>
+    );
+  }
+  const { usedBytes, quotaBytes, deletedBytes, reservedBytes } = usage;
+  const parts = [deletedBytes > 0 && text.inDeleted(deletedBytes), reservedBytes > 0 && text.inUnfinished(reservedBytes)].filter(Boolean);
+  const save = async ({ quota }: Readonly<Record<string, string>>) => {
+    const settings = { "files.quotaBytes": Math.round(Number(quota) * GIB) };
+    await requested(() => rest.tenantSettings.update({ body: { settings } }));
+    setChanging(false);
+    fileChanges.value++;
+  };
+  return (
+    <>
+      <Section title={text.storage}>
+        <div class="setting upload">
+          <div>
+            <span>{text.used(usedBytes, quotaBytes)}</span>
+            <progress
+              class={usedBytes >= NEARLY_FULL * quotaBytes ? "full" : ""}
+              aria-label={text.storage}
+              value={quotaBytes === 0 ? 1 : usedBytes / quotaBytes}
+            />
+            {parts.length > 0 && <p class="soft">{parts.join(" · ")}</p>}
+          </div>
+          {may("config:manage") && (
+            <button type="button" class="button" onClick={() => setChanging(true)}>
+              {text.changeQuota}
+            </button>
+          )}
+        </div>
+      </Section>
+      {isChanging && (
+        <Dialog title={text.changeQuota} isForm onClose={() => setChanging(false)}>
+          <Form action={text.save} onSubmit={save}>
+            <Field
+              label={text.quota}
+              hint={text.quotaWhy}
+              name="quota"
+              type="number"
+              min={0}
+              step="any"
+              defaultValue={String(Number((quotaBytes / GIB).toFixed(3)))}
+            />
+          </Form>
+        </Dialog>
+      )}
+    </>
+  );
+}

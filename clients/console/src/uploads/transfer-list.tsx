@@ -1,0 +1,77 @@
+import type { JSX } from "preact";
+import type { ResumableUpload } from "../../../typescript/src/index.ts";
+import { all, PAGE } from "../access/use-access.ts";
+import { rest } from "../gateway/rest.ts";
+import { attempt } from "../page/problems.ts";
+import { Section } from "../settings/row.tsx";
+import { uploadsText as text } from "../texts/uploads.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { endTransfer, fileChanges, startTransfers, type Transfer, transfers } from "./transfers.ts";
+
+/** The uploads of this tab, and those that the person has left unfinished elsewhere. */
+export function TransferList(): JSX.Element | null {
+  const current = transfers.value;
+  const changes = fileChanges.value;
+  const { value } = useLoaded(async () => ({ changes, uploads: await all(rest.uploads.list({ limit: PAGE })) }), [changes]);
+  const isHere = ({ name, size }: ResumableUpload) => current.some(({ file }) => file.name.normalize() === name && file.size === size);
+  // An older list may have an upload that has ended since.
+  const unfinished = value?.changes === changes ? value.uploads.filter((upload) => !isHere(upload)) : [];
+  if (current.length + unfinished.length === 0) return null;
+  return (
+    <Section title={text.uploads}>
+      {current.map((transfer) => (
+        <TransferRow key={transfer.id} transfer={transfer} />
+      ))}
+      {unfinished.map(({ id, name, offset, size }) => (
+        <div key={id} class="setting upload">
+          <div>
+            <span dir="auto">{name}</span>
+            <p class="soft">
+              {text.sent(offset, size)} · {text.interrupted}
+            </p>
+          </div>
+          <CancelButton name={name} onClick={() => attempt(rest.uploads.delete({ uploadId: id }).then(() => fileChanges.value++))} />
+        </div>
+      ))}
+    </Section>
+  );
+}
+
+function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
+  const { file, sent, problem } = transfer;
+  const retry = () => {
+    endTransfer(transfer);
+    startTransfers([file]);
+  };
+  return (
+    <div class="setting upload">
+      <div>
+        <span dir="auto">{file.name}</span>
+        {problem === null ? (
+          <>
+            <progress aria-label={text.progressOf(file.name)} value={sent ?? 0} max={file.size || 1} />
+            <p class="soft">{sent === null ? text.waiting : text.sent(sent, file.size)}</p>
+          </>
+        ) : (
+          <p class="bad" role="alert">
+            {problem}
+          </p>
+        )}
+      </div>
+      {problem !== null && (
+        <button type="button" class="button" onClick={retry}>
+          {text.retry}
+        </button>
+      )}
+      <CancelButton name={file.name} onClick={() => endTransfer(transfer)} />
+    </div>
+  );
+}
+
+function CancelButton({ name, onClick }: { name: string; onClick: () => void }): JSX.Element {
+  return (
+    <button type="button" class="button" aria-label={text.cancelUpload(name)} onClick={onClick}>
+      {text.cancel}
+    </button>
+  );
+}

@@ -1,0 +1,127 @@
+import { request } from "node:http";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../generated/gateway/limits.ts";
+import { namesIn } from "../foundation/missing-files.ts";
+import { Layout } from "../storage/layout.ts";
+import { until } from "../testing/concordance-process.ts";
+import { ADA, BYTES_TYPE, FilesUser, hashOf, metadata, startFilesGateway } from "./testing/files-gateway.ts";
+import { readMetadata } from "./tus-protocol.ts";
+
+/** Sends the beginning of a body, and waits until the gateway has it. */
+async function beginAppending(user: FilesUser, id: string, offset: number, content: string) {
+  const headers = { authorization: `Bearer ${ADA}`, ...BYTES_TYPE, "upload-offset": offset };
+  const sending = request(`${user.url}/api/v1/uploads/${id}`, { method: "PATCH", headers }).on("error", () => undefined);
+  const status = new Promise((resolve) => sending.once("response", ({ statusCode }) => resolve(statusCode)));
+  sending.write(content);
+  await until("the bytes have arrived", async () => (await user.offset(id)) === offset + content.length);
+  return { sending, status };
+}
+
+test("bytes of a lost connection stay, and a new request takes over from one that hangs", async () => {
+  const { ada } = await startFilesGateway();
+  const { id } = (await ada.begin(9, metadata({ filename: "../a.txt" }))).body;
+  (await beginAppending(ada, id, 0, "one")).sending.destroy();
+  const hanging = await beginAppending(ada, id, 3, "two");
+  expect(await ada.list()).toEqual([]);
+  expect((await ada.append(id, 6, "end")).headers.get("upload-offset")).toBe("9");
+  expect(await hanging.status).toBe(409);
+  hanging.sending.destroy();
+  expect(await ada.list()).toMatchObject([{ id, name: "a.txt", mimeType: "text/plain", hash: hashOf("onetwoend") }]);
+  // A client that has missed the last response finds the upload complete.
+  const { status, headers } = await ada.ask("HEAD", `/uploads/${id}`);
+  const named = ["upload-offset", "upload-length", "tus-resumable", "cache-control"].map((name) => headers.get(name));
+  expect([status, ...named]).toEqual([200, "9", "9", "1.0.0", "no-store"]);
+  expect([(await ada.append(id, 9, "")).status, (await ada.append(id, 9, "x")).status]).toEqual([204, 413]);
+  expect((await ada.ask("DELETE", `/uploads/${id}`)).status).toBe(204);
+  expect((await ada.content(id)).bytes.toString()).toBe("onetwoend");
+});
+
+test("a request that is wrong changes nothing, and only the user who began an upload can see it", async () => {
+  const { gateway, ada, member } = await startFilesGateway();
+  const { id } = (await ada.begin(6)).body;
+  await ada.append(id, 0, "abc");
+  const patch = (headers: Record<string, string>) => ada.ask("PATCH", `/uploads/${id}`, Buffer.from("def"), headers);
+  const answers = [
+    await ada.append(id, 2, "cdef"),
+    await ada.append(id, 4, "ef"),
+    await ada.append(id, 3, "defg"),
+    await patch({ "upload-offset": "3", "content-type": "application/json" }),
+    await patch({ "upload-offset": "3" }),
+    await patch({ ...BYTES_TYPE }),
+    await patch({ ...BYTES_TYPE, "upload-offset": "-1" }),
+    await patch({ ...BYTES_TYPE, "upload-offset": "3", "tus-resumable": "0.2.2" }),
+  ];
+  expect(answers.map(({ status }) => status)).toEqual([409, 409, 413, 415, 415, 400, 400, 412]);
+  const late = await beginAppending(ada, id, 3, "d");
+  late.sending.end("efg");
+  expect(await late.status).toBe(413);
+  for (const other of [await member("max", "admin"), new FilesUser(gateway.url, "other~ada")]) {
+    const tried = [await other.ask("GET", `/uploads/${id}`), await other.append(id, 3, "xyz"), await other.ask("DELETE", `/uploads/${id}`)];
+    expect(tried.map(({ status }) => status)).toEqual([404, 404, 404]);
+    expect((await other.ask("GET", "/uploads")).body).toEqual({ items: [], nextCursor: null });
+  }
+  expect((await ada.ask("GET", "/uploads")).body).toMatchObject({ items: [{ id, offset: 3, size: 6 }] });
+  await ada.append(id, 3, "def");
+  expect(await ada.list()).toMatchObject([{ hash: hashOf("abcdef") }]);
+});
+
+test("an upload may have the maximum size or none, and is begun once for each key", async () => {
+  const { gateway, ada } = await startFilesGateway();
+  const forImport = metadata({ purpose: "import" });
+  const codeOf = async (size: number, headers = {}) => (await ada.begin(size, headers)).body.code;
+  expect([await codeOf(LIMITS.uploadBytes), await codeOf(LIMITS.uploadBytes + 1)]).toEqual([undefined, "FILE_TOO_LARGE"]);
+  expect(await codeOf(LIMITS.importUploadBytes, forImport)).toBe("QUOTA_EXCEEDED");
+  expect(await codeOf(LIMITS.importUploadBytes + 1, forImport)).toBe("FILE_TOO_LARGE");
+  const key = { "idempotency-key": "once" };
+  const { id } = (await ada.begin(0, key)).body;
+  expect([(await ada.begin(0, key)).body.id, await codeOf(1, key)]).toEqual([id, "CONFLICT"]);
+  expect(await ada.list()).toMatchObject([{ id, name: "file", size: 0 }]);
+  const { headers } = await gateway.request("OPTIONS", "/api/v1/uploads");
+  expect([headers.get("tus-version"), headers.get("tus-max-size")]).toEqual(["1.0.0", String(2 ** 30)]);
+});
+
+test("the archive of an import is its uploader's alone, and expires", async () => {
+  const { ada, member, clock } = await startFilesGateway();
+  const { id } = (await ada.begin(1, metadata({ purpose: "import" }))).body;
+  await ada.append(id, 0, "a");
+  const max = await member("max", "admin");
+  const session = await max.ask<{ id: string }>("POST", "/sessions", { agentType: "echo" });
+  const turn = await max.ask("POST", `/sessions/${session.body.id}/turns`, { text: "Read it", attachments: [{ fileId: id }] });
+  expect([await max.list(), (await max.content(id)).status, turn.status, (await ada.content(id)).status]).toEqual([[], 404, 404, 200]);
+  clock.now += LIMITS.unusedUploadTime;
+  expect([(await ada.content(id)).status, (await ada.usage()).usedBytes]).toEqual([404, 0]);
+});
+
+test("an upload survives a restart, and is discarded with its reservation a day after its last data", async () => {
+  const first = await startFilesGateway();
+  const { clock, gateway } = first;
+  const [left, continued] = [(await first.ada.begin(100)).body.id, (await first.ada.begin(4)).body.id];
+  await first.ada.append(left, 0, "a");
+  clock.now++;
+  await first.ada.append(continued, 0, "ab");
+  await gateway.close();
+  clock.now += LIMITS.resumableUploadTime - 1;
+  const { ada } = await startFilesGateway({ dataDir: gateway.dataDir }, clock);
+  expect([(await ada.append(left, 1, "b")).status, (await ada.usage()).reservedBytes]).toEqual([404, 4]);
+  await until("its bytes are removed", async () => (await namesIn(new Layout(gateway.dataDir).uploads("acme"))).join() === continued);
+  await ada.append(continued, 2, "c");
+  await ada.append(continued, 3, "d");
+  expect(await ada.list()).toMatchObject([{ hash: hashOf("abcd") }]);
+});
+
+test.each([
+  ["", { name: "file", mimeType: null, purpose: "prompt" }],
+  ["name w6QudHh0, type dGV4dC9jc3Y=,is_confidential,", { name: "ä.txt", mimeType: "text/csv" }],
+  ["filename 5C50eHQ=,keep dHJ1ZQ==", { name: "ä.txt", purpose: "keep" }],
+  ["filename ,__proto__ YQ==", { name: "file" }],
+  ["filename a.txt", null],
+  ["filename YQ== YQ==", null],
+  ["filename YQ==,filename Yg==", null],
+  ["keep eWVz", null],
+  ["purpose YQ==", null],
+  [`fingerprint ${btoa("a".repeat(255))}`, { fingerprint: "a".repeat(255) }],
+  [`fingerprint ${btoa("a".repeat(256))}`, null],
+])("the metadata %# is read or rejected", (header, expected) => {
+  if (expected === null) expect(() => readMetadata(header)).toThrow("Upload-Metadata must");
+  else expect(readMetadata(header)).toMatchObject(expected);
+});

@@ -1,0 +1,13 @@
+import { defineConfig } from "vitest/config";
+
+// Tests against an S3 server, which has to be installed: see docs/contributing.md.
+export default defineConfig({
+  test: {
+    include: ["server/**/*.s3-test.ts"],
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
+    expect: { poll: { timeout: 100_000 } },
+    retry: process.env["CI"] ? 1 : 0,
+    pool: "forks",
+  },
+});
