@@ -23,6 +23,8 @@ const VALUES: Record<string, string> = {
   key: "plan",
   since: "128",
   q: "deploy",
+  "upload-length": "1",
+  "upload-offset": "0",
   owner: "acme",
   repository: "website",
   number: "412",

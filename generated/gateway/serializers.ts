@@ -579,7 +579,7 @@ export function serializeUploadedFile(value: UploadedFile): string {
 }
 
 export function serializeFileLink(value: FileLink): string {
-  return "{\"url\":" + JSON.stringify(value.url) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
+  return "{\"url\":" + JSON.stringify(value.url) + ",\"token\":" + JSON.stringify(value.token) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
 }
 
 export function serializeResumableUploadPage(value: ResumableUploadPage): string {

@@ -1856,6 +1856,8 @@ export interface FileIterationPage {
 export interface FileLink {
   /** URL of the content. Treat it as a secret. */
   url: string;
+  /** Last segment of the URL, for clients that reach the gateway at another address. */
+  token: string;
   /** Time at which the link stops working. */
   expiresAt: Instant;
 }

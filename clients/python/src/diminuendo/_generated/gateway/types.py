@@ -2992,6 +2992,8 @@ class FileLink(TypedDict):
 
     url: str
     """URL of the content. Treat it as a secret."""
+    token: str
+    """Last segment of the URL, for clients that reach the gateway at another address."""
     expiresAt: Instant
     """Time at which the link stops working."""
 
