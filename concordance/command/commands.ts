@@ -100,6 +100,15 @@ export const COMMANDS: readonly Command[] = [
     load: async () => (await import("./restore.ts")).restore,
   },
   {
+    name: "erase",
+    arguments: ["NAMESPACE"],
+    summary: "Remove a namespace and those below it from the files of a single node.",
+    details: "Works offline. Unlike delete, it leaves no earlier values, keys or log entries behind.",
+    options: [{ flag: "--data-dir", value: "FOLDER", help: "Data folder of the node, which must not be running." }],
+    isOnline: false,
+    load: async () => (await import("./erase.ts")).erase,
+  },
+  {
     name: "join",
     arguments: ["NODE_ID", "HOST:PORT"],
     summary: "Add a node to the cluster. Not needed for a node started with --join.",

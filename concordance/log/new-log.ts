@@ -35,6 +35,25 @@ export function writeNewLog(folder: LogFolder, contents: LogContents, segmentByt
   return { segments, sequence: segments.length + 1, hasSpare: false };
 }
 
+/**
+ * Continues a log in a new file that has no entries, and removes the other files, which hold compacted entries, too. The log is valid at
+ * every moment.
+ *
+ * @param contents the new content, whose base is the last entry of the log
+ */
+export function restartLog(folder: LogFolder, contents: Omit<LogContents, "entries">, position: LogPosition, segmentBytes: number): void {
+  const frame = new FrameBuilder();
+  new LogRecords({ ...contents, entries: [] }).begin(frame);
+  const next = (position.segments.at(-1)?.number ?? 0) + 1;
+  writeSynced(folder.ofSegment(next), frame.finish(position.sequence), segmentBytes);
+  folder.sync();
+  for (const number of folder.segments().filter((other) => other !== next)) {
+    rmSync(folder.ofSegment(number));
+    // After a power cut, a file must not be missing between two others.
+    folder.sync();
+  }
+}
+
 /** @param size size to which the file is filled with zeros, if it is smaller */
 function writeSynced(path: string, bytes: Buffer, size: number): void {
   const file = openSync(path, "w");

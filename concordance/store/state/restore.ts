@@ -1,6 +1,8 @@
 import { randomInt } from "node:crypto";
 import type { SnapshotMeta } from "../../raft/entry.ts";
+import type { Change } from "../change.ts";
 import { KvMachine } from "../kv-machine.ts";
+import type { MachineMeta } from "../machine-meta.ts";
 import { restoredRevision } from "../restored-revision.ts";
 import { addChecksum } from "./checksums.ts";
 import { CHECKSUM, type Field, pushRecord, rowOf } from "./record-row.ts";
@@ -43,22 +45,32 @@ export function restoreState(file: string, folder: string, { nodeId, address, no
     const meta = { revision, clock: before.clock, compactedTo: revision };
     // An empty change log keeps only the last record of each key.
     const machine = KvMachine.of(reader.changes(), meta, { bounds: { changes: 0, valueLength: 0 } });
-    const rows = Array.from(machine.records(), (record) => {
-      const flat: Field[] = [];
-      pushRecord(flat, record);
-      return rowOf(flat, 0);
-    });
     // Not index 0: nodes that join have an empty log and must be sent this state.
     const saved: SnapshotMeta = {
       index: Math.max(1, at.index),
       term: Math.max(1, at.term),
       membership: [{ id: nodeId, address, role: "voter" }],
     };
-    const sum = rows.reduce((sum, row) => addChecksum(sum, row[CHECKSUM]), 0);
-    writeCopy(target.of("restoring"), { at: saved, machine: meta, count: rows.length, sum }, rows);
-    target.replaceState("restoring");
-    return { saved, revision, records: rows.length };
+    return { saved, revision, records: replaceState(target, saved, meta, machine.records()) };
   } finally {
     close();
   }
+}
+
+/**
+ * Replaces the state of a folder, which must not be open, by a new file.
+ *
+ * @param records in order
+ * @returns the number of records
+ */
+export function replaceState(folder: StateFolder, at: SnapshotMeta, machine: MachineMeta, records: Iterable<Change>): number {
+  const rows = Array.from(records, (record) => {
+    const flat: Field[] = [];
+    pushRecord(flat, record);
+    return rowOf(flat, 0);
+  });
+  const sum = rows.reduce((sum, row) => addChecksum(sum, row[CHECKSUM]), 0);
+  writeCopy(folder.of("restoring"), { at, machine, count: rows.length, sum }, rows);
+  folder.replaceState("restoring");
+  return rows.length;
 }
