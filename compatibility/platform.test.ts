@@ -5,6 +5,7 @@ import { GatewayDatabase } from "../server/platform/gateway-database.ts";
 import { MailDomains } from "../server/platform/mail-domains.ts";
 import { openTestStorage } from "../server/storage/testing/test-storage.ts";
 import { temporaryFolder } from "../server/testing/temporary-folder.ts";
+import { startTestGateway } from "../server/testing/test-gateway.ts";
 import { RELEASED } from "./releases.ts";
 
 /** Databases of each format, written by `record-platform.ts`. */
@@ -19,4 +20,14 @@ test.each(FORMATS)("operators, mail domains and memberships of %s are read whole
   expect(await platform.query("SELECT * FROM operators", [])).toEqual([{ user_id: "ada", email: "ada@acme.example", created_at: 1 }]);
   expect(await platform.query("SELECT * FROM memberships", [])).toEqual([{ user_id: "ada", tenant_id: "main" }]);
   expect(await platform.query("SELECT type, actor FROM journal", [])).toEqual([{ type: "mail_domain.confirmed", actor: "operator:host" }]);
+});
+
+test.each(FORMATS.filter((format) => format !== "platform-1"))("the tenants and flags of %s keep their effect", async (format) => {
+  const dataDir = await temporaryFolder();
+  await cp(new URL(`${format}/platform.db`, RELEASED), join(dataDir, "platform.db"));
+  const gateway = await startTestGateway({ dataDir, withTokens: true });
+  const flagsOf = async (tenantId: string) => (await gateway.request("GET", "/api/v1/me/flags", { token: `${tenantId}~ada` })).json();
+  expect(await flagsOf("main")).toEqual({ flags: ["new-editor"] });
+  expect(await flagsOf("globex")).toMatchObject({ code: "TENANT_SUSPENDED" });
+  expect(await flagsOf("initech")).toMatchObject({ code: "TENANT_ARCHIVED" });
 });

@@ -7,6 +7,7 @@ import { GatewayDatabase } from "../server/platform/gateway-database.ts";
 import { MailDomains } from "../server/platform/mail-domains.ts";
 import { BY_HOST } from "../server/platform/platform-entry.ts";
 import { Storage } from "../server/storage/storage.ts";
+import { newTenant, writeTenant } from "../server/tenants/tenant-store.ts";
 
 /*
  * Records a database of the platform, which later versions must open. Run it for each new format:
@@ -23,6 +24,9 @@ await new MailDomains(platform, Date.now).confirm("main", "acme.example", BY_HOS
 await platform.transact([
   { sql: "INSERT INTO operators (user_id, email, created_at) VALUES ('ada', 'ada@acme.example', 1)", params: [] },
   { sql: "INSERT INTO memberships (user_id, tenant_id) VALUES ('ada', 'main')", params: [] },
+  writeTenant({ ...newTenant("globex", 1), name: "Globex", state: "suspended" }),
+  writeTenant({ ...newTenant("initech", 1), state: "purged" }),
+  { sql: "UPDATE flags SET document = ?, version = 2", params: ['[{"name":"new-editor","percentage":0,"onFor":["main"]}]'] },
 ]);
 await storage.close();
 const database = new Database(join(root, "platform.db"));

@@ -92,6 +92,25 @@ export class IdentityDatabase {
     this.sqlite.exec("DELETE FROM user WHERE emailVerified = 0 AND id NOT IN (SELECT userId FROM account)");
   }
 
+  /** Removes accounts, and rewrites the database, so that its files hold nothing that was deleted. */
+  erase(userIds: readonly string[]): void {
+    const ids = "(SELECT value FROM json_each(?))";
+    const deletions = [
+      `DELETE FROM failure WHERE email IN (SELECT email FROM user WHERE id IN ${ids})`,
+      `DELETE FROM used_code WHERE user_id IN ${ids}`,
+      `DELETE FROM verification WHERE value IN ${ids}`,
+      `DELETE FROM deviceCode WHERE userId IN ${ids}`,
+      // Sessions, passwords, passkeys and second factors go with it.
+      `DELETE FROM user WHERE id IN ${ids}`,
+      `DELETE FROM sign_in_event WHERE user_id IN ${ids}`,
+    ];
+    this.sqlite.transaction(() => {
+      for (const sql of deletions) this.sqlite.prepare(sql).run(JSON.stringify(userIds));
+    })();
+    this.sqlite.exec("VACUUM");
+    if (this.sqlite.pragma("wal_checkpoint(TRUNCATE)", { simple: true }) !== 0) throw new Error("Another program is reading the accounts.");
+  }
+
   /** Records the use of a one-time code. Returns false if it was used before. */
   useCode(userId: string, code: string, now: number): boolean {
     return this.sqlite.prepare("INSERT OR IGNORE INTO used_code VALUES (?, ?, ?)").run(userId, code, now).changes === 1;

@@ -204,6 +204,7 @@ function claimsOf({ user, session }: SignedIn, tenantId: string): Record<string,
     auth_time: Math.floor(new Date(session.createdAt).getTime() / 1000),
     amr: session.mfa ? ["mfa"] : ["pwd"],
     has_mfa: user.twoFactorEnabled === true,
+    ...(session.provider ? { at_company: true } : {}),
   };
 }
 

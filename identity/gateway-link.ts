@@ -12,6 +12,8 @@ export class NoAnswerError extends Error {
 export class GatewayLink {
   /** Called when sign-in providers have changed. */
   onCompaniesChanged: () => void = () => undefined;
+  /** Called when a tenant is purged. */
+  onErase: (userIds: readonly string[]) => void = () => undefined;
   readonly #waiting = new Map<number, { resolve: (answer: unknown) => void; reject: (error: Error) => void }>();
   #lastId = 0;
 
@@ -19,6 +21,7 @@ export class GatewayLink {
     process.on("message", (message: ToIdentity) => {
       if (message.type === "answer") this.#waiting.get(message.id)?.resolve(message.answer);
       else if (message.type === "companies-changed") this.onCompaniesChanged();
+      else if (message.type === "erase") this.onErase(message.userIds);
       else if (message.type === "no-answer") this.#waiting.get(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
     });
   }

@@ -96,6 +96,16 @@ async function serve(settings: IdentitySettings, database: IdentityDatabase): Pr
   gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended: database.takeEnded(Date.now()) });
   events.send();
   gateway.onCompaniesChanged = refreshCompanies;
+  gateway.onErase = (userIds) => {
+    const erasing = companies
+      .refresh()
+      .then(() => database.erase(userIds))
+      .finally(report);
+    erasing.then(
+      () => gateway.tell({ type: "erased", failure: null }),
+      (error: Error) => gateway.tell({ type: "erased", failure: error.message }),
+    );
+  };
   await refreshCompanies();
   setInterval(() => {
     try {

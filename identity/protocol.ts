@@ -117,6 +117,8 @@ export type FromIdentity =
   | { readonly type: "ready"; readonly port: number; readonly ended: readonly string[] }
   /** Sessions ended. Their tokens must not be accepted any more. */
   | { readonly type: "ended"; readonly sessionIds: readonly string[] }
+  /** Answer to `erase`. `failure` is null if it has succeeded. */
+  | { readonly type: "erased"; readonly failure: string | null }
   /** The process cannot start. It tries again. */
   | { readonly type: "failed"; readonly reason: string };
 
@@ -125,6 +127,8 @@ export type ToIdentity =
   | IdentitySettings
   /** Sign-in providers of companies have changed. */
   | { readonly type: "companies-changed" }
+  /** A tenant is being purged. Removes what is stored about its providers, and the accounts of people who have no other tenant. */
+  | { readonly type: "erase"; readonly userIds: readonly string[] }
   | { readonly type: "answer"; readonly id: number; readonly answer: unknown }
   /** The gateway could not answer. */
   | { readonly type: "no-answer"; readonly id: number };

@@ -61,6 +61,8 @@ import "./rest/credentials.tsp";
 import "./rest/invitations.tsp";
 import "./rest/integrations.tsp";
 import "./rest/webhooks.tsp";
+import "./rest/tenants.tsp";
+import "./rest/flags.tsp";
 import "./rest/billing.tsp";
 import "./rest/automations.tsp";
 import "./rest/automation-runs.tsp";
@@ -74,6 +76,7 @@ import "./acp/config.tsp";
 import "./requirements/connection.tsp";
 import "./requirements/networks.tsp";
 import "./requirements/sessions.tsp";
+import "./requirements/tenants.tsp";
 import "./requirements/turns.tsp";
 import "./requirements/turn-ends.tsp";
 import "./requirements/rest.tsp";
@@ -112,6 +115,8 @@ using TypeSpec.JsonSchema;
 // Decorators apply from the bottom up: the last tag here is the first one in the OpenAPI document.
 @tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required." })
 @tagMetadata("Invitations", #{ description: "Invitations to become a member of the tenant." })
+@tagMetadata("Flags", #{ description: "Switches that operators turn on for a share of the tenants." })
+@tagMetadata("Tenants", #{ description: "Tenants, as the operators of the gateway manage them." })
 @tagMetadata("Jobs", #{ description: "Work that the gateway does in the background." })
 @tagMetadata("Export and import", #{ description: "Archives of a tenant or of sessions, and conversations from other products." })
 @tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns." })
@@ -145,6 +150,8 @@ using TypeSpec.JsonSchema;
   ErrorCode.AUTH_RATE_LIMITED,
   ErrorCode.RATE_LIMITED,
   ErrorCode.FORBIDDEN,
+  ErrorCode.TENANT_SUSPENDED,
+  ErrorCode.TENANT_ARCHIVED,
   ErrorCode.SHUTTING_DOWN,
   ErrorCode.INTERNAL
 )

@@ -18,6 +18,7 @@ const ROOM = "/api/v1/rooms/{roomId}";
 const KEY_PATH = "/api/v1/api-keys/{apiKeyId}";
 const AUTOMATION = "/api/v1/automations/{automationId}";
 const RUN = "/api/v1/automation-runs/{runId}";
+const TENANT = "/api/v1/tenants/{tenantId}";
 const WEBHOOK = "/api/v1/webhooks/{webhookId}";
 const ROLE = "/api/v1/roles/{name}";
 const PROVIDER = "/api/v1/sign-in-providers/{name}";
@@ -128,6 +129,14 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
   await rest.expect(200, `POST ${KEY_PATH}/rotate`, [keyId], { body: { overlapMinutes: 5 } });
   await rest.expect(204, `DELETE ${KEY_PATH}`, [keyId]);
   await rest.expect(404, `GET ${KEY_PATH}`, [keyId]);
+  await rest.expect(201, "POST /api/v1/tenants", [], { body: { id: "globex" } });
+  await rest.expect(200, "GET /api/v1/tenants");
+  await rest.expect(200, `PATCH ${TENANT}`, ["globex"], { body: { name: "Globex" } });
+  await rest.expect(200, `GET ${TENANT}`, ["globex"]);
+  for (const action of ["invitation", "suspend", "archive", "resume"]) await rest.expect(200, `POST ${TENANT}/${action}`, ["globex"]);
+  await rest.expect(202, `POST ${TENANT}/purge`, ["globex"], { body: { name: "Globex" } });
+  await rest.expect(200, "PUT /api/v1/flags", [], { body: { flags: [{ name: "new-editor", percentage: 50 }] } });
+  for (const path of ["flags", "me/flags", "me/operator"]) await rest.expect(200, `GET /api/v1/${path}`);
   const { body: webhook } = await rest.expect(201, "POST /api/v1/webhooks", [], {
     body: { url: "https://hooks.invalid/", types: ["turn."] },
   });

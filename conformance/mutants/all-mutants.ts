@@ -19,6 +19,7 @@ import { REST_MUTANTS } from "./rest-mutants.ts";
 import { ROOM_MUTANTS } from "./room-mutants.ts";
 import { SEARCH_MUTANTS } from "./search-mutants.ts";
 import { SESSION_MUTANTS } from "./session-mutants.ts";
+import { TENANT_MUTANTS } from "./tenant-mutants.ts";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
 import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
@@ -43,6 +44,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...JOURNAL_MUTANTS,
   ...WEBHOOK_MUTANTS,
   ...ROOM_MUTANTS,
+  ...TENANT_MUTANTS,
   ...NOTIFICATION_MUTANTS,
   ...AUTOMATION_MUTANTS,
   ...REST_MUTANTS,

@@ -12,7 +12,12 @@ import { ofWrongType } from "./values.ts";
 /** Returns the cases for the parameters and bodies of all endpoints. */
 export function endpointCases(protocol: ProtocolModel, surface: Surface, examples: Examples): Case[] {
   const ids = new Ids();
-  return protocol.operations.flatMap((operation) => new EndpointCases(protocol, surface, operation, examples, ids).all());
+  return triedOperations(protocol).flatMap((operation) => new EndpointCases(protocol, surface, operation, examples, ids).all());
+}
+
+/** Returns the endpoints that cases are about. Those for operators are left out: a case at a limit would affect all tenants. */
+export function triedOperations(protocol: ProtocolModel): OperationModel[] {
+  return protocol.operations.filter(({ forOperators }) => !forOperators);
 }
 
 /** Returns the path of a parameter as a field, such as `/query/limit`. */

@@ -1,6 +1,6 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Case } from "./case.ts";
-import { endpointCases, parameterField } from "./endpoints.ts";
+import { endpointCases, parameterField, triedOperations } from "./endpoints.ts";
 import type { Examples } from "./examples.ts";
 import { messageCases } from "./messages.ts";
 import { methodCases } from "./methods.ts";
@@ -27,7 +27,7 @@ export function sentFields(protocol: ProtocolModel): string[] {
   return [
     ...protocol.messages.flatMap(({ type, model }) => of(type, model)),
     ...protocol.methods.flatMap(({ name, params }) => of(name, params)),
-    ...protocol.operations.flatMap(({ method, path, parameters, body, takesFiles }) => [
+    ...triedOperations(protocol).flatMap(({ method, path, parameters, body, takesFiles }) => [
       // Without a file, an upload is rejected in any case: a parameter that accepts every text cannot be tried.
       ...parameters
         .filter(({ schema, in: where }) => !takesFiles || brokenTexts(resolved(protocol, schema), where).length > 0)

@@ -1,6 +1,6 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Kind } from "./case.ts";
-import { parameterField } from "./endpoints.ts";
+import { parameterField, triedOperations } from "./endpoints.ts";
 import { optionPath, optionsOf, resolved } from "./schema.ts";
 
 /** Kind of violation for each keyword of a schema. */
@@ -23,7 +23,7 @@ export function rulesOf(protocol: ProtocolModel): string[] {
   return [
     ...protocol.messages.flatMap(({ type, model }) => ofType(type, { $ref: `#/$defs/${model}` }, "")),
     ...protocol.methods.flatMap(({ name, params }) => ofType(name, { $ref: `#/$defs/${params}` }, "")),
-    ...protocol.operations.flatMap(({ method, path, parameters, body }) => [
+    ...triedOperations(protocol).flatMap(({ method, path, parameters, body }) => [
       ...parameters.flatMap((parameter) => {
         const field = `${method} ${path} ${parameterField(parameter)}`;
         const missing = parameter.required && parameter.in === "query" ? [`${field} missing`] : [];

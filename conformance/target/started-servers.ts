@@ -73,6 +73,8 @@ export class StartedServers implements TargetServers {
       newcomer: { user: "newcomer", tenant },
       /** Owner of another tenant, with the same user id. */
       stranger: { user: "owner", tenant: `${tenant}-2` },
+      /** Operator of a gateway whose `OPERATORS` is `operator`, from a tenant that nobody else uses. */
+      operator: { user: "operator", tenant: `${tenant}-4` },
       /** Owner of a tenant of their own, with the longest allowed `sub`. */
       "long-name": { user: "n".repeat(255), tenant: `${tenant}-3` },
       expired: { user: "owner", tenant, expiresIn: -60 },

@@ -124,7 +124,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   /** The tenant must keep at least one owner. */
   LAST_OWNER: { status: 409, rpcCode: -32041, retryable: false },
   /** An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed. */
-  TENANT_SUSPENDED: { status: 503, rpcCode: -32060, retryable: false },
+  TENANT_SUSPENDED: { status: 503, rpcCode: -32060, retryable: true },
   /** An operator has archived or purged the tenant. */
   TENANT_ARCHIVED: { status: 410, rpcCode: -32061, retryable: false },
   /** The resource does not exist. */

@@ -24,6 +24,7 @@ import type {
   FileList,
   FileRestored,
   FilesSkipped,
+  FlagsChanged,
   GetEvents,
   GetFileAtIteration,
   GetFileHistory,
@@ -215,7 +216,8 @@ export type AnyServerEvent =
   | RoomEvent
   | RoomSynced
   | RoomPresence
-  | RoomDeleted;
+  | RoomDeleted
+  | FlagsChanged;
 
 /** The `type` of an event. */
 export type EventType = AnyServerEvent["type"];

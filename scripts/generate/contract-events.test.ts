@@ -37,6 +37,7 @@ const PASSING: [type: string, fields: string][] = [
   ["automation_run", "runId automationId status sessionId? turnId? startedAt? endedAt?"],
   ["inbox_item", "itemId kind title text subject sessionId? requestId? runId? createdAt readAt closedAt archivedAt unread"],
   ["inbox_changed", "unread"],
+  ["flags_changed", "flags"],
 ];
 
 /** `type`, fields beside `sessionId`, `seq`, `ts` and `turnId`, and the turn, of the events of a session's log. */

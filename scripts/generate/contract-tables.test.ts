@@ -22,7 +22,7 @@ const STATUSES: Record<number, string> = {
   403: "FORBIDDEN STEP_UP_REQUIRED",
   404: "METHOD_NOT_FOUND SESSION_NOT_FOUND QUESTION_NOT_FOUND FILE_NOT_FOUND ITERATION_NOT_FOUND AGENT_NOT_FOUND MEMBER_NOT_FOUND NOT_FOUND",
   409: "REQUEST_CANCELLED SESSION_ARCHIVED INVALID_STATE TURN_IN_PROGRESS NO_ACTIVE_TURN QUEUE_FULL TURN_NOT_QUEUED LAST_OWNER CONFLICT VERSION_CONFLICT INTEGRATION_NOT_CONNECTED INTEGRATION_REFUSED",
-  410: "COMPACTED",
+  410: "TENANT_ARCHIVED COMPACTED",
   412: "PRECONDITION_FAILED",
   413: "MESSAGE_TOO_LARGE FILE_TOO_LARGE QUOTA_EXCEEDED",
   415: "UNSUPPORTED_MEDIA_TYPE",
@@ -30,7 +30,7 @@ const STATUSES: Record<number, string> = {
   429: "AUTH_RATE_LIMITED RATE_LIMITED",
   500: "INTERNAL",
   502: "AGENT_FAILED",
-  503: "OBJECTS_UNAVAILABLE AGENT_UNAVAILABLE GATEWAY_RESTARTED CONFIG_UNAVAILABLE SLOW_CONSUMER SHUTTING_DOWN INTEGRATION_UNAVAILABLE",
+  503: "TENANT_SUSPENDED OBJECTS_UNAVAILABLE AGENT_UNAVAILABLE GATEWAY_RESTARTED CONFIG_UNAVAILABLE SLOW_CONSUMER SHUTTING_DOWN INTEGRATION_UNAVAILABLE",
   504: "UPSTREAM_TIMEOUT",
 };
 
@@ -107,6 +107,8 @@ test("close codes say whether to come back", () => {
     FORBIDDEN: 4403,
     PERMISSIONS_CHANGED: 4405,
     SLOW_CONSUMER: 4408,
+    TENANT_ARCHIVED: 4410,
+    TENANT_SUSPENDED: 4503,
     FLOODING: 4429,
   });
   expect(RECONNECT).toEqual({
@@ -117,7 +119,9 @@ test("close codes say whether to come back", () => {
     4403: "never",
     4405: "at-once",
     4408: "at-once",
+    4410: "never",
     4429: "later",
+    4503: "later",
   });
 });
 
@@ -366,6 +370,19 @@ const ENDPOINTS: [operation: string, method: string, path: string, permission: s
   ["Webhooks.rotateSecret", "POST", "/api/v1/webhooks/{webhookId}/rotate-secret", "integration:manage"],
   ["Webhooks.listDeliveries", "GET", "/api/v1/webhooks/{webhookId}/deliveries", "integration:manage"],
   ["Webhooks.redeliver", "POST", "/api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver", "integration:manage"],
+  ["Tenants.list", "GET", "/api/v1/tenants", null],
+  ["Tenants.create", "POST", "/api/v1/tenants", null],
+  ["Tenants.read", "GET", "/api/v1/tenants/{tenantId}", null],
+  ["Tenants.update", "PATCH", "/api/v1/tenants/{tenantId}", null],
+  ["Tenants.invite", "POST", "/api/v1/tenants/{tenantId}/invitation", null],
+  ["Tenants.suspend", "POST", "/api/v1/tenants/{tenantId}/suspend", null],
+  ["Tenants.resume", "POST", "/api/v1/tenants/{tenantId}/resume", null],
+  ["Tenants.archive", "POST", "/api/v1/tenants/{tenantId}/archive", null],
+  ["Tenants.purge", "POST", "/api/v1/tenants/{tenantId}/purge", null],
+  ["Tenants.readOperatorStatus", "GET", "/api/v1/me/operator", "session:read"],
+  ["Flags.read", "GET", "/api/v1/flags", null],
+  ["Flags.write", "PUT", "/api/v1/flags", null],
+  ["Flags.readEnabled", "GET", "/api/v1/me/flags", "session:read"],
   ["Billing.balance", "GET", "/api/v1/billing/balance", "billing:read"],
   ["Billing.ledger", "GET", "/api/v1/billing/ledger", "billing:read"],
   ["Billing.export", "GET", "/api/v1/billing/ledger/export", "billing:read"],
@@ -430,6 +447,7 @@ const WITHOUT_STORED_ANSWER = new Set([
   "Automations.rotateUrl",
   "Invitations.create",
   "Invitations.accept",
+  "Tenants.invite",
 ]);
 
 test("every POST with an answer that may be stored takes an Idempotency-Key, and every list is a page of 1 to 200 items, 50 unless asked", () => {
@@ -473,6 +491,8 @@ test("what changes a record may name the version that it is based on", () => {
     "Integrations.delete",
     "Webhooks.update",
     "Webhooks.delete",
+    "Tenants.update",
+    "Flags.write",
     "Billing.writeBudget",
     "Automations.update",
     "Automations.delete",

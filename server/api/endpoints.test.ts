@@ -69,6 +69,7 @@ function call(
       .replace(/\{(sessionId|projectId|fileId|uploadId|token|skillId|invitationId|jobId|webhookId|itemId|automationId|runId)\}/, id)
       .replace("{deliveryId}", deliveryId)
       .replace("{step}", "decide")
+      .replace("{tenantId}", "globex")
       .replace(/\{(export|import)Id\}/, id)
       .replace("{iteration}", "1")
       .replace("{hash}", createHash("sha256").update("one").digest("hex"))
@@ -92,7 +93,7 @@ test("every endpoint answers with its status, its headers, and a body of its typ
   const gateway = await startTestGateway({
     withTokens: true,
     catalogue: agents.catalogue,
-    config: { creditGrants: "tenant", webhookNetworks: ["127.0.0.1"] },
+    config: { creditGrants: "tenant", operators: ["ada"], webhookNetworks: ["127.0.0.1"] },
   });
   const { client, sessionId, resting, ended, requestId } = await prepared(gateway, agents);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "later", whenBusy: "queue" }, "ack");
@@ -184,6 +185,10 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "AutomationRuns.cancel": { on: runId },
     "AutomationRunSteps.decide": { on: waitingRunId, body: { approved: true } },
     "Roles.write": { body: { permissions: ["session:read"] } },
+    "Tenants.create": { body: { id: "globex" } },
+    "Tenants.update": { body: { name: "Globex" } },
+    "Tenants.purge": { body: { name: "Globex" } },
+    "Flags.write": { body: { flags: [{ name: "new-editor", percentage: 50 }] } },
     "Credentials.write": { body: { value: "better" } },
     "Credentials.rotate": { body: {} },
     "Invitations.create": { body: { role: "viewer" } },
@@ -357,6 +362,9 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
   const { client, sessionId } = await prepared(gateway, agents);
   await client.request({ type: "manage_members", action: "add", userId: "vic", role: "viewer" }, "member_list");
   await gateway.connect("acme~vic");
+  // The reminder of the open request is added in the background.
+  const reminders = async () => (await gateway.request("GET", "/api/v1/jobs?type=notification.remind", { token: "acme~ada" })).json();
+  await expect.poll(reminders, { timeout: 60_000 }).toMatchObject({ items: [{}] });
   await settle(client);
   const before = diskState(gateway.dataDir);
   const bodies: Record<string, unknown> = {
@@ -445,7 +453,10 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
       { query, headers: TUS, ...(body === undefined ? {} : { body }) },
       "acme~vic",
     );
-    const allowed = operation.permission === null || (PERMISSIONS_OF.viewer as readonly unknown[]).includes(operation.permission);
+    const allowed =
+      operation.permission === null
+        ? !operation.forOperators
+        : (PERMISSIONS_OF.viewer as readonly unknown[]).includes(operation.permission);
     const text = await response.text();
     if (allowed && query === "") expect(response.status, keyOf(operation)).toBe(absent.includes(keyOf(operation)) ? 404 : 200);
     if (allowed) expect(response.status, keyOf(operation)).not.toBe(403);

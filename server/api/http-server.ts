@@ -176,7 +176,8 @@ function addRoute(app: FastifyInstance, row: RouteRow, visits: Visits, options: 
       if (!visit.takesBody && isWithoutBody(request.headers)) delete request.headers["content-type"];
       visit.caller = await pipeline.authenticate(row, request.headers, proxies.callerOf(request.raw));
       if (visit.caller === null || reply.raw.closed) return;
-      const counted = limits.count(row.requestClass, visit.caller.membership);
+      // The limits are those of a tenant.
+      const counted = row.forOperators ? null : limits.count(row.requestClass, visit.caller.membership);
       if (counted !== null) reply.headers(counted.headers);
       if (counted !== null && counted.refusal !== null) throw counted.refusal;
       // A request may take longer than its token is valid, as large uploads do.

@@ -3,7 +3,8 @@ import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
 import { GatewayError } from "../request/gateway-error.ts";
-import type { Membership } from "../request/membership.ts";
+import { type Membership, OperatorAccess } from "../request/membership.ts";
+import type { DatabaseName } from "../storage/database-pool.ts";
 import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
 import type { Storage } from "../storage/storage.ts";
 
@@ -69,11 +70,12 @@ export class Idempotency {
   }
 
   /** Stores the ID of the resource that a request creates. Returns the one from before if the gateway was killed meanwhile. */
-  async resourceId({ membership: { tenantId, userId }, key }: IdempotentRequest): Promise<string> {
+  async resourceId({ membership, key }: IdempotentRequest): Promise<string> {
+    const { userId } = membership;
     const id = randomUUID();
     const sql = "UPDATE idempotent_requests SET body = ? WHERE user_id = ? AND key = ? AND status IS NULL AND body IS NULL";
-    const [isNew] = await this.#storage.transact({ kind: "registry", tenantId }, [{ sql, params: [id, userId, key] }]);
-    return isNew === 1 ? id : ((await this.#read(tenantId, userId, key))?.body ?? id);
+    const [isNew] = await this.#storage.transact(databaseOf(membership), [{ sql, params: [id, userId, key] }]);
+    return isNew === 1 ? id : ((await this.#read(membership, key))?.body ?? id);
   }
 
   /**
@@ -83,8 +85,7 @@ export class Idempotency {
    * @throws GatewayError CONFLICT if the key was used for another request, or while the first request is being handled
    */
   async once(request: IdempotentRequest, content: string, run: () => Promise<Answer>): Promise<{ answer: Answer; replayed: boolean }> {
-    const { tenantId, userId } = request.membership;
-    const name = JSON.stringify([tenantId, userId, request.key]);
+    const name = JSON.stringify([databaseOf(request.membership), request.membership.userId, request.key]);
     const fingerprint = createHash("sha256").update(content).digest("hex");
     const stored = await this.#claims.run(name, async () => {
       const answer = await this.#claim(request, fingerprint, this.#running.has(name));
@@ -110,10 +111,9 @@ export class Idempotency {
       throw error;
     }
     if (!isDeepStrictEqual(answer, request.kept)) {
-      const { tenantId } = membership;
       // The request was carried out, so respond with success even if the response cannot be stored: an error would cause a retry.
       await this.#storage
-        .transact({ kind: "registry", tenantId }, [storeAnswer(this.keep(request, answer))])
+        .transact(databaseOf(membership), [storeAnswer(this.keep(request, answer))])
         .catch((failure: unknown) => this.#failed(membership, failure));
     }
     return answer;
@@ -124,13 +124,10 @@ export class Idempotency {
   }
 
   /** Claims a key, or returns its stored response. @param isRunning whether a request with this key is being handled */
-  async #claim(
-    { membership: { tenantId, userId }, key, begunAt }: IdempotentRequest,
-    fingerprint: string,
-    isRunning: boolean,
-  ): Promise<Answer | null> {
-    const registry = { kind: "registry", tenantId } as const;
-    const [, claimed] = await this.#storage.transact(registry, [
+  async #claim({ membership, key, begunAt }: IdempotentRequest, fingerprint: string, isRunning: boolean): Promise<Answer | null> {
+    const { tenantId, userId } = membership;
+    const database = databaseOf(membership);
+    const [, claimed] = await this.#storage.transact(database, [
       { sql: "DELETE FROM idempotent_requests WHERE created_at < ?", params: [begunAt - LIMITS.idempotencyTime] },
       {
         sql: "INSERT OR IGNORE INTO idempotent_requests (user_id, key, fingerprint, created_at) VALUES (?, ?, ?, ?)",
@@ -139,32 +136,37 @@ export class Idempotency {
     ]);
     if (claimed === 1) return null;
     if (isRunning) throw new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.");
-    let row = await this.#read(tenantId, userId, key);
+    let row = await this.#read(membership, key);
     if (row?.status === null) {
       // The answer may still be in the journal.
       await this.#storage.applyJournal({ tenantId });
-      row = await this.#read(tenantId, userId, key);
+      row = await this.#read(membership, key);
     }
     if (row === undefined || row.status === null) {
       // Only the same request creates the same resource.
       const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, created_at = ?
                    WHERE user_id = ? AND key = ?`;
-      await this.#storage.transact(registry, [{ sql, params: [fingerprint, fingerprint, begunAt, userId, key] }]);
+      await this.#storage.transact(database, [{ sql, params: [fingerprint, fingerprint, begunAt, userId, key] }]);
       return null;
     }
     if (row.fingerprint !== fingerprint) throw new GatewayError("CONFLICT", "This Idempotency-Key was used for another request.");
     return { status: row.status, headers: JSON.parse(row.headers ?? "{}") as Record<string, string>, body: row.body ?? "" };
   }
 
-  async #read(tenantId: string, userId: string, key: string): Promise<StoredRow | undefined> {
+  async #read(membership: Membership, key: string): Promise<StoredRow | undefined> {
     const sql = "SELECT * FROM idempotent_requests WHERE user_id = ? AND key = ?";
-    const [row] = await this.#storage.query<StoredRow & Record<string, never>>({ kind: "registry", tenantId }, sql, [userId, key]);
+    const [row] = await this.#storage.query<StoredRow & Record<string, never>>(databaseOf(membership), sql, [membership.userId, key]);
     return row;
   }
 
-  async #release({ tenantId, userId }: Membership, key: string): Promise<void> {
-    await this.#storage.transact({ kind: "registry", tenantId }, [
-      { sql: "DELETE FROM idempotent_requests WHERE user_id = ? AND key = ? AND status IS NULL", params: [userId, key] },
+  async #release(membership: Membership, key: string): Promise<void> {
+    await this.#storage.transact(databaseOf(membership), [
+      { sql: "DELETE FROM idempotent_requests WHERE user_id = ? AND key = ? AND status IS NULL", params: [membership.userId, key] },
     ]);
   }
+}
+
+/** Returns the database with the keys of a caller. Requests of operators belong to no tenant. */
+function databaseOf(membership: Membership): DatabaseName {
+  return membership instanceof OperatorAccess ? { kind: "platform" } : { kind: "registry", tenantId: membership.tenantId };
 }

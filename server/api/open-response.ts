@@ -40,14 +40,14 @@ export class OpenResponse implements AccessHolder {
   /**
    * Checks that the caller still has access. Call it once the request was received, which may take long.
    *
-   * @throws GatewayError AUTH_FAILED, FORBIDDEN
+   * @throws GatewayError AUTH_FAILED, FORBIDDEN, TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   checkAccess(): void {
     if (this.#accessEnd === null) return;
-    const { closeCode, reason } = this.#accessEnd;
+    const { closeCode, reason, code } = this.#accessEnd;
     // Other permissions are checked with the request.
     if (closeCode === CLOSE_CODES.PERMISSIONS_CHANGED) return;
-    throw new GatewayError(closeCode === CLOSE_CODES.FORBIDDEN ? "FORBIDDEN" : "AUTH_FAILED", reason);
+    throw new GatewayError(code ?? (closeCode === CLOSE_CODES.FORBIDDEN ? "FORBIDDEN" : "AUTH_FAILED"), reason);
   }
 
   #overWithin(patienceMs: number): Promise<void> {

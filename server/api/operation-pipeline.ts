@@ -10,6 +10,7 @@ import type { Logger } from "../observability/logger.ts";
 import type { Authenticated } from "../people/access/open-access.ts";
 import type { Authenticator } from "../people/auth/authenticator.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
+import type { TenantGate } from "../platform/tenant-gate.ts";
 import { authorize, type SessionFinder } from "../request/authorize.ts";
 import { Call, type HttpContext } from "../request/call.ts";
 import { currentOrigin } from "../request/current-origin.ts";
@@ -58,6 +59,7 @@ export interface OperationPipelineOptions {
   devMode: boolean;
   sessions: SessionFinder<SessionRuntime>;
   lifecycle: Lifecycle;
+  gate: Pick<TenantGate, "track">;
   idempotency: Idempotency;
   /** Records requests that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
@@ -103,6 +105,7 @@ export class OperationPipeline {
       throw new GatewayError("UNAUTHENTICATED", "Send a token: Authorization: Bearer <token>.");
     }
     const { authenticator } = this.#options;
+    if (row.forOperators) return authenticator.operator(token ?? "", address);
     // An endpoint without a permission is open to everybody with a token.
     return row.permission === null ? authenticator.identify(token ?? "", address) : authenticator.authenticate(token ?? "", address);
   }
@@ -114,7 +117,8 @@ export class OperationPipeline {
    */
   async handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
     try {
-      return await this.#run(row, request, membership, log);
+      const running = this.#run(row, request, membership, log);
+      return await (membership === null || row.forOperators ? running : this.#options.gate.track(membership.tenantId, running));
     } catch (error) {
       if (membership !== null && error instanceof GatewayError && error.code === "FORBIDDEN") {
         const { address, requestId: correlationId } = request;

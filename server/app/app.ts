@@ -9,6 +9,7 @@ import { type CoreOptions, openCore } from "./core.ts";
 import { createOperations } from "./handlers.ts";
 import { createServices } from "./services.ts";
 import { createSessionParts } from "./session-parts.ts";
+import { createTenants } from "./tenants.ts";
 
 /** Dependencies supplied by the caller of `startApp`. */
 export interface AppOptions extends Omit<CoreOptions, "metrics" | "now"> {
@@ -28,6 +29,8 @@ export interface App {
   address: AddressInfo;
   /** Everything that is open on behalf of callers. */
   access: OpenAccess;
+  /** Resolves when all tenants were opened, and old data was removed. Requests are served before. */
+  opened: Promise<void>;
   /** Text for whoever started the gateway, null if there is none. It may contain a secret, so keep it out of the log. */
   notice: string | null;
   /**
@@ -49,7 +52,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const [core, { createTransports }] = await Promise.all([openCore({ ...options, metrics, now }), import("./transports.ts")]);
   const parts = createSessionParts(core);
   const services = createServices(core, parts);
-  const transports = createTransports(core, parts, services, createOperations(core, parts, services), listener);
+  const tenants = createTenants(core, parts, services);
+  const transports = createTransports(core, parts, services, createOperations(core, parts, services, tenants), listener);
   await parts.uploads.removeIncoming();
   await parts.hosts.reconnect();
   await transports.open();
@@ -59,12 +63,12 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const { identity = null } = core;
   const notice = identity === null ? null : await (await import("./own-accounts.ts")).startAccounts(identity, core, services, parts);
   const sweep = async () => {
-    await services.skills.sweepAll();
-    await services.retention.sweepAll();
-    const tenants = await parts.directory.tenants();
-    await removeEndedJobs({ ...core.observer, storage: core.storage, now }, tenants);
-    await services.notifications.sweep(tenants);
-    await services.rooms.sweep(tenants);
+    const tenantIds = await parts.directory.tenants();
+    await services.skills.sweepAll(tenantIds);
+    await services.retention.sweepAll(tenantIds);
+    await removeEndedJobs({ ...core.observer, storage: core.storage, now }, tenantIds);
+    await services.notifications.sweep(tenantIds);
+    await services.rooms.sweep(tenantIds);
     // Last, because moving files to a bucket can take long.
     await services.uploadedFiles.sweepAll();
   };
@@ -79,6 +83,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const opening = parts.directory
     .openAll()
     .then(() => parts.hosts.discardRest())
+    .then(() => logged(tenants.purges.resumeAll()))
     .then(async () => {
       const tenantIds = await parts.directory.tenants();
       for (const tenantId of tenantIds) services.readers.openTenant(tenantId);
@@ -87,6 +92,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(async () => {
       const { service, repositories } = services.integrations;
       for (const tenantId of await parts.directory.tenants()) {
+        // An operator may have suspended it meanwhile.
+        if (!core.gate.isActive(tenantId)) continue;
         await service.openTenant(tenantId);
         await repositories.resume(tenantId);
         await services.automations.openTenant(tenantId);
@@ -101,11 +108,12 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   return {
     address: listener.address,
     access: services.access,
+    opened: opening,
     notice,
     async close(reason, isHandedOver = false) {
       clearInterval(sweeping);
       transports.announceShutdown(reason);
-      await Promise.all([services.readers.close(), services.jobs.close()]);
+      await Promise.all([services.readers.close(), services.jobs.close(), tenants.purges.close()]);
       await Promise.all([services.integrations.service.close(), services.integrations.repositories.close()]);
       const ending = (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);
       await Promise.all(ending.map((session) => session.close("shutdown")));

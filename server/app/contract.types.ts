@@ -38,6 +38,8 @@ import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { SessionSettingsOperations, SettingsService } from "../sessions/settings-service.ts";
 import type { TurnsService } from "../sessions/turns-service.ts";
 import type { SkillsOperations } from "../skills/skills-operations.ts";
+import type { FlagsOperations } from "../tenants/flags-operations.ts";
+import type { TenantsOperations } from "../tenants/tenants-operations.ts";
 import type { ExportsOperations, ImportsOperations } from "../transfer/transfers-operations.ts";
 import type { FileLinks } from "../uploads/file-links.ts";
 import type { ResumableOperations } from "../uploads/resumable-operations.ts";
@@ -98,6 +100,8 @@ export type RestServices = Fits<
     checkouts: CheckoutsOperations;
     integrations: IntegrationsOperations;
     webhooks: WebhooksOperations;
+    tenants: TenantsOperations;
+    flags: FlagsOperations;
     exports: ExportsOperations;
     imports: ImportsOperations;
     signInProviders: SignInProvidersOperations;

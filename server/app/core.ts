@@ -11,6 +11,7 @@ import type { Tracing } from "../observability/tracing.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { TenantGate } from "../platform/tenant-gate.ts";
 import { Storage } from "../storage/storage.ts";
+import { loadClosedTenants } from "../tenants/closed-tenants.ts";
 import { createObserver, type Observer } from "./observer.ts";
 
 /** Settings and tools that are supplied by the process, or by a test. */
@@ -56,5 +57,10 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   });
   // Either a commit that was never acknowledged, or damage.
   if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the journal");
-  return { ...options, observer, storage, gate: new TenantGate() };
+  const gate = new TenantGate();
+  // Tenants keep working if `platform.db` is damaged.
+  await loadClosedTenants(storage, gate).catch((error: unknown) => {
+    log.error({ error }, "reading the states of tenants failed, all tenants are admitted");
+  });
+  return { ...options, observer, storage, gate };
 }

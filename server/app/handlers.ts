@@ -5,7 +5,6 @@ import { AutomationRunsOperations } from "../automations/automation-runs-operati
 import { AutomationsOperations } from "../automations/automations-operations.ts";
 import { AutomationRunStepsOperations } from "../automations/steps/automation-run-steps-operations.ts";
 import { BillingOperations } from "../billing/billing-operations.ts";
-import type { Config } from "../config/environment.ts";
 import { MeOperations } from "../configuration/devices/me-operations.ts";
 import { hasProject } from "../configuration/project-checks.ts";
 import { ProjectsOperations } from "../configuration/projects/projects-operations.ts";
@@ -27,10 +26,7 @@ import { InvitationsOperations } from "../people/invitations/invitations-operati
 import { MembersService } from "../people/members/members-service.ts";
 import { SignInProvidersOperations } from "../people/providers/sign-in-providers-operations.ts";
 import { RolesOperations } from "../people/roles/roles-operations.ts";
-import { isOperator } from "../platform/operator-store.ts";
-import type { PlatformDatabase } from "../platform/platform-database.ts";
 import { GatewayError } from "../request/gateway-error.ts";
-import type { Membership } from "../request/membership.ts";
 import { RoomsOperations } from "../rooms/rooms-operations.ts";
 import { RoomsService } from "../rooms/rooms-service.ts";
 import { SearchOperations } from "../search/search-operations.ts";
@@ -52,6 +48,7 @@ import type { Core } from "./core.ts";
 import { type Dependency, HealthOperations } from "./health-operations.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";
+import type { Tenants } from "./tenants.ts";
 
 /** Creates the handler of each group of messages on `/ws`. */
 export function createMessageHandlers(
@@ -91,6 +88,7 @@ export function createOperations(
   core: Core,
   { directory, eventLog, activity, uploads, budgets, provisions, hosts }: SessionParts,
   services: Services,
+  tenants: Tenants,
 ): Operations<SessionCall> {
   const { storage, catalogue, metrics, log, now } = core;
   const checks = new AgentChecks({ catalogue, provisions, layout: storage.layout, now });
@@ -135,6 +133,8 @@ export function createOperations(
     checkouts: new CheckoutsOperations(services.integrations.repositories, githubJournal),
     integrations: new IntegrationsOperations(services.integrations.service, services.integrations.store),
     webhooks: services.webhooks,
+    tenants: tenants.operations,
+    flags: tenants.flags,
     ...services.transfers,
     signInProviders: new SignInProvidersOperations(
       {
@@ -152,7 +152,7 @@ export function createOperations(
     credentials: new CredentialsOperations({
       credentials: services.credentials,
       usersOf: (name) => catalogue.usersOf(name).map((agentType) => `agents/${agentType}`),
-      rotation: new TenantsRotation({ rotation: services.keyRotation, storage, platform: services.platform, sessions: directory }),
+      rotation: new TenantsRotation({ rotation: services.keyRotation, storage, operators: services.operators, sessions: directory }),
     }),
     tenantSettings: new SettingsOperations(store),
     rooms: new RoomsOperations({ directory: services.rooms, streams, access, catalogue }),
@@ -160,7 +160,7 @@ export function createOperations(
     billing: new BillingOperations({
       storage,
       budgets,
-      mayGrant: (membership) => mayGrantCredits(core.config, services.platform, membership),
+      mayGrant: async (membership) => core.config.creditGrants === "tenant" || services.operators.includes(membership),
       now,
     }),
     skills: new SkillsOperations({
@@ -221,15 +221,4 @@ function endpoint(name: string, address: string, isAvailable: () => boolean): De
     if (!isAvailable()) throw new GatewayError("AGENT_UNAVAILABLE", `The last requests to ${address} have failed.`);
   };
   return { name, required: false, check };
-}
-
-/** Whether a member with the permission `billing:write` may grant credits: operators of the gateway always, others if it is configured. */
-async function mayGrantCredits(
-  { creditGrants, builtinIdentity }: Config,
-  platform: PlatformDatabase,
-  { userId, key }: Membership,
-): Promise<boolean> {
-  if (creditGrants === "tenant") return true;
-  // The IDs of users are unique only at the gateway's own identity provider.
-  return builtinIdentity !== null && key === null && isOperator(platform, userId);
 }

@@ -11,7 +11,7 @@ import type { SessionParts } from "./session-parts.ts";
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
   identity: BuiltinIdentity,
-  { config, storage, now, observer: { warn } }: Core,
+  { config, storage, gate, now, observer: { warn } }: Core,
   { access, invitations, members, companies, autoJoin, memberships: index, memberChanges: changes, platform, roleChanges }: Services,
   { directory: sessions }: SessionParts,
 ): Promise<string | null> {
@@ -29,7 +29,7 @@ export async function startAccounts(
   const onEnded = (sessionId: string) => access.endSession(sessionId);
   const { builtinIdentity, autoJoinRole: role } = config;
   const admit = async (person: SignedInPerson) => {
-    if (!builtinIdentity?.isOpen || role === null || !person.isVerified) return;
+    if (!builtinIdentity?.isOpen || role === null || !person.isVerified || !gate.isActive(FIRST_TENANT)) return;
     await sessions.openTenant(FIRST_TENANT);
     await autoJoin.join(FIRST_TENANT, role, person);
   };

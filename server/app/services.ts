@@ -16,7 +16,7 @@ import { OpenAccess } from "../people/access/open-access.ts";
 import { ApiKeyDirectory } from "../people/api-keys/api-key-directory.ts";
 import { ApiKeyStore } from "../people/api-keys/api-key-store.ts";
 import { KeyFiles } from "../people/api-keys/key-files.ts";
-import { Authenticator } from "../people/auth/authenticator.ts";
+import { Authenticator, DEVELOPER } from "../people/auth/authenticator.ts";
 import { AutoJoin } from "../people/invitations/auto-join.ts";
 import { Invitations } from "../people/invitations/invitations.ts";
 import { MemberDirectory } from "../people/members/member-directory.ts";
@@ -27,6 +27,7 @@ import { RoleStore } from "../people/roles/role-store.ts";
 import { GatewayDatabase } from "../platform/gateway-database.ts";
 import { MailDomains } from "../platform/mail-domains.ts";
 import { MembershipIndex } from "../platform/membership-index.ts";
+import { OperatorAuthority } from "../platform/operator-authority.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import type { RoleGrant } from "../request/role-grant.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
@@ -62,6 +63,7 @@ export interface Services {
   access: OpenAccess;
   members: MemberDirectory;
   platform: PlatformDatabase;
+  operators: OperatorAuthority;
   memberships: MembershipIndex;
   mailDomains: MailDomains;
   invitations: Invitations;
@@ -100,13 +102,19 @@ export interface Services {
 
 export function createServices(core: Core, parts: SessionParts): Services {
   const { broadcaster, activity, credits, directory, list, provisions } = parts;
-  const { storage, config, catalogue, verifier, observer, log, now } = core;
+  const { storage, gate, config, catalogue, verifier, observer, log, now } = core;
   const { warn } = observer;
-  const jobs = new JobRunner({ storage, warn, now, onAttempt: observer.job });
-  const readers = new JournalReaders({ storage, warn });
-  const access = new OpenAccess(now);
+  const isActive = (tenantId: string) => gate.isActive(tenantId);
+  const jobs = new JobRunner({ storage, warn, now, isActive, onAttempt: observer.job });
+  const readers = new JournalReaders({ storage, warn, isActive });
+  const access = new OpenAccess(now, gate);
   const platform = new GatewayDatabase(storage);
-  const memberships = new MembershipIndex({ database: platform, storage, tenants: () => directory.tenants(), warn });
+  const operators = new OperatorAuthority({
+    platform,
+    userIds: config.operators ?? (config.devMode ? [DEVELOPER.userId] : []),
+    hasAccounts: config.builtinIdentity !== null,
+  });
+  const memberships = new MembershipIndex({ database: platform, storage, tenants: () => directory.storedTenants(), warn });
   const members = new MemberDirectory({
     storage,
     sessions: directory,
@@ -180,6 +188,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     access,
     members,
     platform,
+    operators,
     memberships,
     invitations: new Invitations({ storage, sessions: directory, roles, index: memberships, changes: memberChanges, now, onJoined }),
     apiKeys: { directory: apiKeys, store: apiKeyStore, files: keyFiles },
@@ -193,7 +202,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     memberChanges,
     roleChanges,
     integrations,
-    authenticator: new Authenticator(verifier, members, access, apiKeys),
+    authenticator: new Authenticator(verifier, members, access, apiKeys, { gate, operators }),
     configStore,
     configuration,
     sessions,

@@ -61,6 +61,7 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
   const hosts = new AgentHosts(storage.layout.root, podium);
   const directory = new SessionDirectory({
     storage,
+    gate,
     uploads,
     log: eventLog,
     catalogue,

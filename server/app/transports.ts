@@ -103,6 +103,7 @@ export function createTransports(
       devMode,
       sessions: directory,
       lifecycle,
+      gate: core.gate,
       idempotency,
       denials,
       receiveFiles: (form, contentType, operation) =>
@@ -115,7 +116,7 @@ export function createTransports(
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,
-    hooks: { integrations: services.integrations.service, automationWebhooks: services.automations.receiver },
+    hooks: { integrations: services.integrations.service, automationWebhooks: services.automations.receiver, gate: core.gate },
     answers: services.notifications.answers,
     tracing,
     log,

@@ -19,7 +19,7 @@ export interface AutomationsOptions {
   readonly steps: StepStore;
   readonly decisions: Decisions;
   readonly webhooks: SealedWebhooks;
-  readonly directory: Pick<SessionDirectory, "tenants" | "openTenant" | "ofTenant">;
+  readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant" | "ofTenant">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }

@@ -15,7 +15,7 @@ export interface WebhookReceiverOptions {
   readonly runs: Pick<RunStore, "isDelivered">;
   readonly automations: Pick<AutomationStore, "read">;
   readonly webhooks: SealedWebhooks;
-  readonly directory: Pick<SessionDirectory, "tenants" | "openTenant">;
+  readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -69,7 +69,7 @@ export class WebhookReceiver {
   async #find(automationId: string, secret: string): Promise<{ tenantId: string; automation: StoredAutomation; secrets: WebhookSecrets }> {
     const { automations, webhooks, directory } = this.#options;
     const [tenantId = "", path = ""] = secret.split("~");
-    if ((await directory.tenants()).includes(tenantId)) {
+    if (await directory.hasTenant(tenantId)) {
       await directory.openTenant(tenantId);
       const automation = await automations.read(tenantId, automationId.toLowerCase());
       const secrets = automation === null ? null : await webhooks.open(tenantId, automation);

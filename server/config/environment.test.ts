@@ -81,6 +81,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     encryptionKeys: [],
     integrationNetworks: [],
     webhookNetworks: [],
+    operators: null,
     concordance: null,
     concordanceAgentKey: null,
     logLevel: "info",

@@ -39,6 +39,8 @@ export interface Config
   webhookNetworks: readonly string[];
   /** Authority that grants credits: members of the tenant with the permission `billing:write`, or only operators of the gateway. */
   creditGrants: "tenant" | "operator";
+  /** IDs of users who are operators of the gateway; null if the variable is not set. */
+  operators: readonly string[] | null;
 }
 
 /** The environment contains invalid values. Each problem names the variable and the remedy. */
@@ -76,6 +78,7 @@ export function readConfig(variables: Env): Config {
     webhookNetworks: readNetworks(env, "WEBHOOK_ALLOW", problems),
     creditGrants:
       oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",
+    operators: env["OPERATORS"] ? env["OPERATORS"].split(",").flatMap((userId) => userId.trim() || []) : null,
     ...readNetwork(env, devMode, problems),
     ...readRateLimits(env, problems),
     ...readIdentity(env, devMode, problems),

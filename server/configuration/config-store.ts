@@ -6,6 +6,7 @@ import type { Logger } from "../observability/logger.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
 import type { ChangeRecorder } from "./change-recorder.ts";
+import { tenantNamespace } from "./namespaces.ts";
 import type { OpenStore } from "./open-store.ts";
 import type { OwnConcordance } from "./own-concordance.ts";
 import { inTime, unavailable } from "./refusals.ts";
@@ -51,6 +52,20 @@ export class ConfigStore {
   async mayHaveEntries(): Promise<boolean> {
     if (this.#opening !== null || this.#options.config.concordance !== null) return true;
     return (await access(this.#ownFolder).catch(nullIfMissing)) !== null;
+  }
+
+  /**
+   * Removes the configuration of a tenant. The embedded Concordance also erases its history, and is unavailable for a moment. Calls must not
+   * overlap.
+   *
+   * @param temporary path for a temporary file
+   */
+  async purge(tenantId: string, temporary: string): Promise<void> {
+    if (!(await this.mayHaveEntries())) return;
+    const open = await inTime(this.#opened(), this.#startLimit);
+    open.release(tenantId);
+    if (this.#own === null) await open.deleteAll(tenantId, temporary);
+    else await this.#own.erase(tenantNamespace(tenantId));
   }
 
   /** Checks the store for `/ready`. Succeeds if the embedded Concordance was not needed yet. @throws GatewayError CONFIG_UNAVAILABLE */

@@ -90,10 +90,20 @@ export class OpenStore {
   /** Releases tenants without subscriptions that were last used before a time. @param since Unix milliseconds */
   letGo(since: number): void {
     for (const [tenantId, tenant] of this.#tenants) {
-      if (tenant.usedAt > since || tenant.isFollowed) continue;
-      this.#tenants.delete(tenantId);
-      tenant.close();
+      if (tenant.usedAt <= since && !tenant.isFollowed) this.release(tenantId);
     }
+  }
+
+  /** Ends the watch of a tenant, and drops its cached entries. */
+  release(tenantId: string): void {
+    this.#tenants.get(tenantId)?.close();
+    this.#tenants.delete(tenantId);
+  }
+
+  /** Deletes all entries of a tenant. @param temporary path for a temporary file */
+  async deleteAll(tenantId: string, temporary: string): Promise<void> {
+    const { deleteTree } = await import("./delete-tree.ts");
+    await deleteTree({ ...this.#options, client: this.#client, temporary }, tenantNamespace(tenantId));
   }
 
   /** @throws GatewayError CONFIG_UNAVAILABLE */

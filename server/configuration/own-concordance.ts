@@ -1,7 +1,8 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import { KeptProcess } from "../foundation/kept-process.ts";
 import type { Logger } from "../observability/logger.ts";
 import { logChildLine } from "./child-log.ts";
@@ -16,6 +17,7 @@ export interface OwnConcordanceOptions {
 
 /** The program, flag and variables that `concordance/main.ts` starts; run directly, it spares every gateway a second start. */
 const PROGRAM = ["--max-semi-space-size=2", fileURLToPath(new URL("../../concordance/serve.js", import.meta.url))];
+const COMMANDS = fileURLToPath(new URL("../../concordance/main.ts", import.meta.url));
 const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "131072", MALLOC_TRIM_THRESHOLD_: "131072" };
 const LISTENS = / listens on http:\/\/(\S+)/;
 /** Initial listening address: any free port on loopback. */
@@ -30,7 +32,8 @@ const READY_PAUSE_MS = 50;
 export class OwnConcordance {
   readonly #options: OwnConcordanceOptions;
   readonly #listening = Promise.withResolvers<string>();
-  readonly #process: KeptProcess;
+  #process: KeptProcess;
+  #isClosed = false;
   /** Reused by restarts, so that clients can reconnect. */
   #address = ANYWHERE;
 
@@ -38,10 +41,7 @@ export class OwnConcordance {
   constructor(options: OwnConcordanceOptions) {
     this.#options = options;
     this.#listening.promise.catch(() => undefined);
-    this.#process = new KeptProcess({
-      start: () => this.#start(),
-      onExit: (how) => options.log.warn({ how }, "embedded Concordance exited, restarting it"),
-    });
+    this.#process = this.#keep();
   }
 
   /** Resolves with `host:port` once the node is ready. Rejects if it is closed first. */
@@ -61,8 +61,28 @@ export class OwnConcordance {
 
   /** Shuts the process down, or kills it after a time limit. Resolves when it has exited. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     this.#listening.reject(new Error("The embedded Concordance was closed."));
     await this.#process.close();
+  }
+
+  /** Removes a namespace with its history from the node's files. The node is stopped meanwhile. Calls must not overlap. */
+  async erase(namespace: string): Promise<void> {
+    await this.#process.close();
+    try {
+      const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
+      const args = [COMMANDS, "erase", "--data-dir", this.#options.folder, namespace];
+      await promisify(execFile)(process.execPath, args, { env: { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } });
+    } finally {
+      if (!this.#isClosed) this.#process = this.#keep();
+    }
+  }
+
+  #keep(): KeptProcess {
+    return new KeptProcess({
+      start: () => this.#start(),
+      onExit: (how) => this.#options.log.warn({ how }, "embedded Concordance exited, restarting it"),
+    });
   }
 
   /** Waits until the node has a leader: a node that only listens would delay calls. */

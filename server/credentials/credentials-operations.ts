@@ -69,7 +69,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
 
   async rotate({ body }: rest.CredentialsRotateInput, { membership, origin, http }: Call) {
     const { rotation } = this.#options;
-    const tenants = body.allTenants ? await rotation.tenantsOf(membership.userId) : [membership.tenantId];
+    const tenants = body.allTenants ? await rotation.tenantsOf(membership) : [membership.tenantId];
     const { keyId, reencrypted, unreadable } = await rotation.rotate(tenants, origin, http.closed);
     const examples = unreadable.slice(0, SHOWN_UNREADABLE);
     return { status: 200, body: { keyId, reencrypted, unreadable: unreadable.length, examples } } as const;

@@ -121,7 +121,7 @@ test("operators replace the key of a gateway step by step, while agents use thei
   const names = Array.from({ length: 12 }, (_, index) => `KEY_${index}`);
   const start = async (encryptionKeys: Key[]) => {
     const agents = new ScriptedAgents(names);
-    const gateway = await startTestGateway({ dataDir, catalogue: agents.catalogue, config: { encryptionKeys } });
+    const gateway = await startTestGateway({ dataDir, catalogue: agents.catalogue, config: { encryptionKeys, operators: [] } });
     const call = async (method: string, path: string, body?: object) =>
       (await (await gateway.request(method, `/api/v1/credentials${path}`, body && { body })).json()) as Record<string, unknown>;
     const started = async () => {

@@ -1,6 +1,6 @@
-import { isOperator } from "../platform/operator-store.ts";
-import type { PlatformDatabase } from "../platform/platform-database.ts";
+import type { OperatorAuthority } from "../platform/operator-authority.ts";
 import { GatewayError } from "../request/gateway-error.ts";
+import type { Membership } from "../request/membership.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import { eventEntry, type Origin } from "../storage/journal-entry.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -9,8 +9,8 @@ import type { KeyRotation, Rotated } from "./key-rotation.ts";
 export interface TenantsRotationOptions {
   readonly rotation: KeyRotation;
   readonly storage: Pick<Storage, "transact">;
-  readonly platform: PlatformDatabase;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants">;
+  readonly operators: Pick<OperatorAuthority, "includes">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
 }
 
 /** Rotates the encryption key of several tenants, and records it in their journals. */
@@ -21,10 +21,10 @@ export class TenantsRotation {
     this.#options = options;
   }
 
-  /** Returns all tenants of the gateway for an operator. @throws GatewayError FORBIDDEN for anybody else */
-  async tenantsOf(userId: string): Promise<readonly string[]> {
-    const { platform, sessions } = this.#options;
-    if (await isOperator(platform, userId)) return sessions.tenants();
+  /** Returns all tenants, including suspended and archived ones, for an operator. @throws GatewayError FORBIDDEN for anybody else */
+  async tenantsOf(caller: Membership): Promise<readonly string[]> {
+    const { operators, sessions } = this.#options;
+    if (await operators.includes(caller)) return sessions.storedTenants();
     throw new GatewayError("FORBIDDEN", "Only operators can rotate the key of all tenants. Leave out allTenants to rotate that of yours.");
   }
 
@@ -34,7 +34,7 @@ export class TenantsRotation {
     const keyId = await rotation.currentKeyId();
     const results: Rotated[] = [];
     for (const tenantId of tenantIds) {
-      await sessions.openTenant(tenantId);
+      if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
       const result = await rotation.rotate(tenantId, signal);
       results.push(result);
       if (result.reencrypted === 0) continue;

@@ -113,7 +113,9 @@ test("another tenant's resources are answered like some that do not exist, are i
   const before = await listed(gateway, ADA);
   expect(JSON.stringify(before).match(/secret (key|project|role|phone)/g)?.length).toBeGreaterThanOrEqual(4);
   // Repositories are GitHub's, which each tenant asks with a token of its own.
-  const own = GATEWAY.operations.filter(({ path, authenticated }) => authenticated && !path.startsWith("/api/v1/github/"));
+  const own = GATEWAY.operations
+    .filter(({ forOperators }) => !forOperators)
+    .filter(({ path, authenticated }) => authenticated && !path.startsWith("/api/v1/github/"));
   const about = own.filter(({ path, sessionParameter }) => path.includes("{") && sessionParameter === null);
   expect(about.length).toBeGreaterThan(15);
   for (const { method, path, name } of about) {

@@ -65,14 +65,15 @@ function parameterOf(schema: JsonSchema): string {
 
 /** Returns the code of an error. A handler may also reject what the table permits, for example an invitation of somebody else. */
 function codeOf({ code, message }: { code: string; message: string }): string {
-  return code === "FORBIDDEN" && !/does not include|API keys cannot/.test(message) ? "FORBIDDEN by its handler" : code;
+  return code === "FORBIDDEN" && !/does not include|API keys cannot|Only operators of/.test(message) ? "FORBIDDEN by its handler" : code;
 }
 
 const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
   const { method, path, permission, authenticated, sessionParameter, parameters, body, takesFiles, stepUp = false } = operation;
   return {
     name: `${method} ${path}`,
-    needs: permissions(permission),
+    // No role has the authority of an operator.
+    needs: permissions(operation.forOperators ? "operator" : permission),
     isScoped: sessionParameter !== null,
     isOpenToAll: !authenticated,
     // What needs no permission is for people who are no members yet.

@@ -91,6 +91,12 @@ export class BuiltinIdentity implements TokenVerifier {
     this.#process?.companiesChanged();
   }
 
+  /** See `OwnIdentity.erase`. @throws GatewayError SHUTTING_DOWN while the process is not ready */
+  async erase(userIds: readonly string[]): Promise<void> {
+    this.address();
+    await this.#process?.erase(userIds);
+  }
+
   /** @throws GatewayError SHUTTING_DOWN while the process is not ready */
   address(): IdentityAddress {
     const { url = null, proxyKey = "" } = this.#process ?? {};

@@ -32,6 +32,8 @@ export class OwnIdentity {
   readonly #process: KeptProcess;
   #url: string | null = null;
   #failure: string | null = null;
+  /** Called with the outcome of `erase`. */
+  #onErased: (failure: string | null) => void = () => undefined;
 
   /** Starts the process. */
   constructor(options: OwnIdentityOptions) {
@@ -40,6 +42,7 @@ export class OwnIdentity {
       start: () => this.#start(),
       onExit: (how) => {
         this.#url = null;
+        this.#onErased("The identity process exited.");
         options.log.warn({ how }, "identity process exited, restarting it");
       },
     });
@@ -66,8 +69,19 @@ export class OwnIdentity {
     if (child) sendTo(child, { type: "companies-changed" });
   }
 
+  /** Removes accounts, and what is stored about providers that are gone. The process must be ready. Calls must not overlap. */
+  erase(userIds: readonly string[]): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#onErased = (failure) => (failure === null ? resolve() : reject(new Error(failure)));
+      const { child } = this.#process;
+      if (child === null) this.#onErased("The identity process is not running.");
+      else sendTo(child, { type: "erase", userIds });
+    });
+  }
+
   async close(): Promise<void> {
     this.#url = null;
+    this.#onErased("The identity process was closed.");
     await this.#process.close();
   }
 
@@ -95,6 +109,8 @@ export class OwnIdentity {
       this.#failure = null;
     } else if (message.type === "ended") {
       for (const sessionId of message.sessionIds) onEnded(sessionId);
+    } else if (message.type === "erased") {
+      this.#onErased(message.failure);
     } else if (message.type === "failed") {
       if (this.#failure !== message.reason) log.error({ reason: message.reason }, "identity process cannot start");
       this.#failure = message.reason;

@@ -38,8 +38,9 @@ export interface Integration {
    * starts. Must not throw.
    *
    * @param connection null if there is none, or if it cannot be read
+   * @returns a promise that resolves when the earlier connection is closed, if that takes time
    */
-  changed?(tenantId: string, connection: Connection | null): void;
+  changed?(tenantId: string, connection: Connection | null): Promise<void> | void;
   /** Handles a request of the service to a tenant, which has no token of the gateway. The integration checks its signature. */
   receive?(tenantId: string, request: ReceivedRequest): Promise<{ readonly status: number; readonly body?: string }>;
   /** Called before the sessions close when the gateway shuts down. */

@@ -76,7 +76,7 @@ export class IntegrationsService {
       const account = await integration.check(connection, tenantId, call.membership);
       await store.write(tenantId, { name, ...connection }, account, existing, { origin: call.origin, userId, now: now() });
       this.#failures.delete(`${tenantId}/${name}`);
-      integration.changed?.(tenantId, connection);
+      void integration.changed?.(tenantId, connection);
     });
   }
 
@@ -91,7 +91,7 @@ export class IntegrationsService {
       checkIfMatch(ifMatch, etagOf(existing.version), "The integration");
       await store.delete(tenantId, existing, call.origin);
       this.#failures.delete(`${tenantId}/${name}`);
-      integration.changed?.(tenantId, null);
+      void integration.changed?.(tenantId, null);
     });
   }
 
@@ -106,12 +106,19 @@ export class IntegrationsService {
             warn(tenantId, "", "opening a connection to another service failed", error);
             return null;
           });
-          integration?.changed?.(tenantId, connection);
+          void integration?.changed?.(tenantId, connection);
         });
       }
     } catch (error) {
       warn(tenantId, "", "reading the connections to other services failed", error);
     }
+  }
+
+  /** Closes the connections of a tenant until `openTenant`. */
+  async stopTenant(tenantId: string): Promise<void> {
+    const stop = (integration: Integration) =>
+      this.#changes.run(`${tenantId}/${integration.name}`, async () => integration.changed?.(tenantId, null));
+    await Promise.all([...this.#integrations.values()].map(stop));
   }
 
   /** Records that a connection has failed, so that people see it. Never rejects. @param message without secrets */

@@ -15,6 +15,8 @@ export interface JobRunnerOptions {
   readonly now: () => number;
   /** Reports an attempt that begins. The returned function reports its end. */
   readonly onAttempt?: (type: string, delayMs: number | null) => (outcome: AttemptResult["outcome"]) => void;
+  /** Whether the jobs of a tenant may run. True by default. */
+  readonly isActive?: (tenantId: string) => boolean;
   /** See `RunningJobOptions`. */
   readonly delayAfter?: RunningJobOptions["delayAfter"];
 }
@@ -46,7 +48,8 @@ export class JobRunner {
     { waitsFor: "agents", total: 200, perTenant: 100, used: 0, due: new Set() },
     { waitsFor: "endpoints", total: 200, perTenant: 100, used: 0, due: new Set() },
   ];
-  readonly #running = new Set<Promise<void>>();
+  /** Attempts that are running, with their tenant. */
+  readonly #running = new Map<Promise<void>, string>();
   readonly #forget: () => void;
   #takes = 0;
   #isClosing = false;
@@ -82,6 +85,19 @@ export class JobRunner {
     this.#tenantOf(tenantId).expect(0);
   }
 
+  /** Interrupts the jobs of a tenant that is no longer active, and waits for their end. They run again after `openTenant`. */
+  async stopTenant(tenantId: string): Promise<void> {
+    const tenant = this.#tenants.get(tenantId);
+    if (tenant === undefined) return;
+    const abort = () => {
+      for (const job of tenant.running.values()) job.abort(new LaterError(this.#options.now(), "The tenant was suspended."));
+    };
+    abort();
+    await tenant.taking;
+    abort();
+    await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
+  }
+
   /** Interrupts all jobs. They run again after the next start. */
   async close(): Promise<void> {
     this.#isClosing = true;
@@ -95,7 +111,7 @@ export class JobRunner {
     const late = new Promise((resolve) => {
       timer = setTimeout(resolve, SHUTDOWN_MS);
     });
-    await Promise.race([Promise.all(this.#running), late]);
+    await Promise.race([Promise.all(this.#running.keys()), late]);
     clearTimeout(timer);
     this.#isOver = true;
   }
@@ -147,7 +163,7 @@ export class JobRunner {
         if (pool.used >= pool.total) break;
         if (tenant.isTaking || (tenant.used[index] ?? 0) >= pool.perTenant) continue;
         for (const { due } of this.#pools) due.delete(tenant);
-        void this.#take(tenant);
+        if (this.#options.isActive?.(tenant.id) ?? true) tenant.taking = this.#take(tenant);
       }
     }
   }
@@ -215,7 +231,7 @@ export class JobRunner {
       if (taken.lane !== null) tenant.expect(0);
       this.#takeDue();
     });
-    this.#running.add(running);
+    this.#running.set(running, tenant.id);
   }
 }
 

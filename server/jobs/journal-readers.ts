@@ -19,6 +19,8 @@ export interface JournalReadersOptions {
   readonly storage: Pick<Storage, "transact" | "query" | "onEntries">;
   /** Logs a failure that is not reported to a client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  /** Whether the journal of a tenant may be read. True by default. */
+  readonly isActive?: (tenantId: string) => boolean;
   /** Delay before a reader that failed is called again, in ms. It doubles with each failure. */
   readonly retryMs?: number;
 }
@@ -50,7 +52,8 @@ export class JournalReaders {
   readonly #options: JournalReadersOptions;
   readonly #definitions: ReaderDefinition[] = [];
   readonly #readings = new Map<string, Reading>();
-  readonly #running = new Set<Promise<void>>();
+  /** Readers that are running, with their tenant. */
+  readonly #running = new Map<Promise<void>, string>();
   readonly #forget: () => void;
   #isClosing = false;
 
@@ -74,12 +77,17 @@ export class JournalReaders {
     for (const definition of this.#definitions) this.#wake(tenantId, definition);
   }
 
+  /** Waits for the readers of a tenant that is no longer active. They continue after `openTenant`. */
+  async stopTenant(tenantId: string): Promise<void> {
+    await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
+  }
+
   /** Waits for the readers that are running, and calls none anymore. */
   async close(): Promise<void> {
     this.#isClosing = true;
     this.#forget();
     for (const { timer } of this.#readings.values()) clearTimeout(timer);
-    await Promise.all(this.#running);
+    await Promise.all(this.#running.keys());
   }
 
   #wake(tenantId: string, definition: ReaderDefinition): void {
@@ -93,14 +101,14 @@ export class JournalReaders {
     // After a failure, its timer decides.
     if (reading.isRunning || reading.timer !== undefined || this.#isClosing) return;
     const running = this.#follow(tenantId, definition, reading).finally(() => this.#running.delete(running));
-    this.#running.add(running);
+    this.#running.set(running, tenantId);
   }
 
   /** Calls a reader until it has seen all entries. */
   async #follow(tenantId: string, definition: ReaderDefinition, reading: Reading): Promise<void> {
     reading.isRunning = true;
     try {
-      while (reading.hasNews && !this.#isClosing) {
+      while (reading.hasNews && !this.#isClosing && (this.#options.isActive?.(tenantId) ?? true)) {
         reading.hasNews = false;
         const count = await this.#readNext(tenantId, definition);
         if (count === BATCH) reading.hasNews = true;

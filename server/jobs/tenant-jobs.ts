@@ -10,6 +10,8 @@ export class TenantJobs {
   /** Number of running jobs in each pool, with room that is reserved while jobs are taken. */
   readonly used = [0, 0];
   isTaking = false;
+  /** Resolves when the jobs that were taken last have started. */
+  taking: Promise<void> = Promise.resolve();
   readonly #now: () => number;
   readonly #onDue: () => void;
   #dueAt = Number.POSITIVE_INFINITY;

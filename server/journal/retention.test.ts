@@ -37,7 +37,7 @@ async function journalOf(ages: readonly number[], setting?: unknown, readers: Re
     now: () => NOW,
     warn: (...fault) => faults.push(fault),
   });
-  await retention.sweepAll();
+  await retention.sweepAll(["acme"]);
   const rows = await storage.query<{ time: number }>(registry, "SELECT time FROM journal ORDER BY sequence", []);
   return { ages: rows.map(({ time }) => (NOW - time) / DAY), faults };
 }

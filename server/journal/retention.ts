@@ -1,8 +1,6 @@
-import { readdir } from "node:fs/promises";
 import type { ConfigStore } from "../configuration/config-store.ts";
 import { RETENTION_DAYS, readSetting } from "../configuration/known-settings.ts";
 import type { Storage } from "../storage/storage.ts";
-import { nullIfMissing } from "../workspace/workspace-path.ts";
 
 export interface RetentionOptions {
   storage: Storage;
@@ -36,10 +34,10 @@ export class Retention {
     this.#options = options;
   }
 
-  /** Removes the old entries of all tenants. Logs failures. */
-  async sweepAll(): Promise<void> {
-    const { storage, warn } = this.#options;
-    for (const tenantId of (await readdir(storage.layout.tenants).catch(nullIfMissing)) ?? []) {
+  /** Removes the old entries of tenants. Logs failures. */
+  async sweepAll(tenantIds: readonly string[]): Promise<void> {
+    const { warn } = this.#options;
+    for (const tenantId of tenantIds) {
       await this.sweep(tenantId).catch((error: unknown) => warn(tenantId, "", "removing old entries of the journal failed", error));
     }
   }

@@ -1,7 +1,8 @@
+import type { TenantState } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 
 /** State of a tenant in which nothing runs. */
-export type ClosedState = "suspended" | "archived" | "purging" | "purged";
+export type ClosedState = Exclude<TenantState, "active">;
 
 /** A part of the gateway that keeps connections, work or data of tenants. Each method may be called again, also after a kill. */
 export interface TenantPart {
@@ -19,6 +20,8 @@ export interface TenantPart {
 export class TenantGate {
   readonly #closed = new Map<string, ClosedState>();
   readonly #parts: TenantPart[] = [];
+  /** Work that has passed the gate and is not complete, with its tenant. */
+  readonly #running = new Map<Promise<unknown>, string>();
 
   /** Parts in the order in which they were added. */
   get parts(): readonly TenantPart[] {
@@ -33,6 +36,12 @@ export class TenantGate {
   /** Whether a tenant can be used. True for one that does not exist yet. */
   isActive(tenantId: string): boolean {
     return !this.#closed.has(tenantId);
+  }
+
+  /** Whether the purge of a tenant has begun. */
+  isPurged(tenantId: string): boolean {
+    const state = this.#closed.get(tenantId);
+    return state === "purging" || state === "purged";
   }
 
   /** Returns the state of a tenant that cannot be used; undefined for others. */
@@ -50,8 +59,21 @@ export class TenantGate {
     if (state !== undefined) throw closedTenant(state);
   }
 
+  /** Notes work that writes files of a tenant, so that stopping the tenant waits for it. Returns the same promise. */
+  track<T>(tenantId: string, work: Promise<T>): Promise<T> {
+    const forget = () => this.#running.delete(work);
+    this.#running.set(work, tenantId);
+    work.then(forget, forget);
+    return work;
+  }
+
+  /** Resolves when the tracked work of a tenant has ended. */
+  async whenIdle(tenantId: string): Promise<void> {
+    await Promise.allSettled([...this.#running].flatMap(([work, owner]) => (owner === tenantId ? [work] : [])));
+  }
+
   /** Sets the state of a tenant. Store it first. */
-  set(tenantId: string, state: ClosedState | "active"): void {
+  set(tenantId: string, state: TenantState): void {
     if (state === "active") this.#closed.delete(tenantId);
     else this.#closed.set(tenantId, state);
   }

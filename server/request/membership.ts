@@ -25,6 +25,8 @@ export interface SignIn {
   readonly authenticatedAt: number;
   /** Whether the user has a second factor, but has not used it. */
   readonly lacksSecondFactor: boolean;
+  /** Whether the user has signed in at the provider of a tenant's company, which vouches for them only in that tenant. */
+  readonly isAtCompany: boolean;
 }
 
 /** An API key that a caller uses. All of its connections share one object, so that a change applies at once. */
@@ -138,6 +140,13 @@ export class CredentialAccess implements Membership {
 
   may(permission: Permission): boolean {
     return this.member.may(permission) && (this.key === null || this.key.permissions.has(permission));
+  }
+}
+
+/** Access of an operator to the endpoints for operators. It does not depend on the tenant in the token. */
+export class OperatorAccess extends CredentialAccess {
+  override get actor(): string {
+    return `operator:${this.userId}`;
   }
 }
 

@@ -8,6 +8,7 @@ import type { EventLog } from "../../log/event-log.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { TurnCredits } from "../billing/turn-charges.ts";
 import { replaceFile } from "../foundation/replace-file.ts";
+import { closedTenant, type TenantGate } from "../platform/tenant-gate.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { BY_GATEWAY } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -38,6 +39,7 @@ const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: fals
 
 export interface SessionDirectoryOptions {
   storage: Storage;
+  gate: TenantGate;
   uploads: Pick<Uploads, "use" | "read" | "withLocalFile">;
   log: EventLog;
   catalogue: AgentCatalogue;
@@ -74,19 +76,68 @@ export class SessionDirectory {
     for (const tenantId of await this.tenants()) await this.openTenant(tenantId).catch(() => undefined);
   }
 
-  /** Lists the tenants that have a registry. Other files in the folder of a removed tenant do not create it again. */
+  /** Lists the tenants that can be used. */
   async tenants(): Promise<string[]> {
-    const { layout } = this.#options.storage;
-    const names = (await readdir(layout.tenants).catch(nullIfMissing)) ?? [];
-    return names.filter((name) => existsSync(layout.registry(name)));
+    return (await this.storedTenants()).filter((tenantId) => this.isActive(tenantId));
+  }
+
+  /**
+   * Lists the tenants whose data is kept, including suspended and archived ones. Other files than a registry in the folder of a removed tenant
+   * do not create it again.
+   */
+  async storedTenants(): Promise<string[]> {
+    const { storage, gate } = this.#options;
+    const names = (await readdir(storage.layout.tenants).catch(nullIfMissing)) ?? [];
+    return names.filter((name) => existsSync(storage.layout.registry(name)) && !gate.isPurged(name));
+  }
+
+  /** Whether the gate admits a tenant. */
+  isActive(tenantId: string): boolean {
+    return this.#options.gate.isActive(tenantId);
+  }
+
+  /**
+   * Whether a tenant exists. Call it before a tenant is opened for a request without a token, because opening creates it.
+   *
+   * @throws GatewayError TENANT_SUSPENDED, TENANT_ARCHIVED
+   */
+  async hasTenant(tenantId: string): Promise<boolean> {
+    this.#options.gate.check(tenantId);
+    return (await this.tenants()).includes(tenantId);
+  }
+
+  /** Stops the running turns of a tenant that the gate rejects, and ends its agents. Queued turns wait. */
+  async stopTenant(tenantId: string): Promise<void> {
+    // A failure has been logged.
+    await this.#tenants.get(tenantId)?.catch(() => undefined);
+    const close = (session: SessionRuntime) => {
+      const { closing } = session.state;
+      // Archived and deleted sessions stay closed when the tenant is resumed.
+      return session.close(closing === null || closing === "rewound" ? "suspended" : closing);
+    };
+    await Promise.all((await this.ofTenant(tenantId)).map(close));
+  }
+
+  /** Starts the turns that have waited while a tenant was stopped. */
+  async resumeTenant(tenantId: string): Promise<void> {
+    await this.openTenant(tenantId);
+    for (const session of await this.ofTenant(tenantId)) if (session.state.closing === "suspended") session.reopen();
+  }
+
+  /** Drops a stopped tenant and its sessions from memory. */
+  async forgetTenant(tenantId: string): Promise<void> {
+    for (const { record } of await this.ofTenant(tenantId)) this.forget(tenantId, record.id);
+    this.#tenants.delete(tenantId);
   }
 
   /**
    * Opens the registry of a tenant, and recovers the sessions that a restart of the gateway interrupted.
    *
-   * @throws StorageError if the registry cannot be opened
+   * @throws StorageError if the registry cannot be opened; GatewayError TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   openTenant(tenantId: string): Promise<void> {
+    const closed = this.#options.gate.closedState(tenantId);
+    if (closed !== undefined) return Promise.reject(closedTenant(closed));
     let opened = this.#tenants.get(tenantId);
     if (opened === undefined) {
       opened = this.#open(tenantId);

@@ -1,4 +1,4 @@
-import { access, readdir } from "node:fs/promises";
+import { access } from "node:fs/promises";
 import type { Skill } from "../../generated/gateway/types.ts";
 import type { ConfigStore } from "../configuration/config-store.ts";
 import type { TenantConfiguration } from "../configuration/tenant-configuration.ts";
@@ -153,9 +153,9 @@ export class SkillsService {
   }
 
   /** Removes files of skills that killed gateways have left. Logs failures. */
-  async sweepAll(): Promise<void> {
-    const { layout, warn } = this.#options;
-    for (const tenantId of (await readdir(layout.tenants).catch(nullIfMissing)) ?? []) {
+  async sweepAll(tenantIds: readonly string[]): Promise<void> {
+    const { warn } = this.#options;
+    for (const tenantId of tenantIds) {
       await this.#changes
         .run(tenantId, () => this.#archives.sweep(tenantId))
         .catch((error: unknown) => warn(tenantId, "", "failed to remove unused archives of skills", error));

@@ -140,6 +140,13 @@ export class OpenDatabase {
     if (this.#database.open) this.#database.pragma("wal_checkpoint(PASSIVE)");
   }
 
+  /** Rewrites the database and empties its write-ahead log, so that neither holds deleted rows. */
+  vacuum(): void {
+    this.#database.exec("VACUUM");
+    const { busy } = this.statement("PRAGMA wal_checkpoint(TRUNCATE)").get() as { busy: number };
+    if (busy !== 0) throw new StorageError("failed", "Another program is reading the database.");
+  }
+
   close(): void {
     this.#database.close();
   }

@@ -60,6 +60,12 @@ export class Journal {
     return payloads;
   }
 
+  /** Continues in a new segment, so that the current one can be removed. Must not overlap with `append`. */
+  async beginSegment(): Promise<void> {
+    if (this.#hasIncompleteBatch) await this.#truncate();
+    if (this.#offset > 0) await this.#rotate();
+  }
+
   async close(): Promise<void> {
     await this.#file.close();
   }
@@ -86,10 +92,11 @@ export class Journal {
 
   async #rotate(): Promise<void> {
     const next = await create(this.#folder, this.#segment + 1);
-    await this.#file.close();
+    const previous = this.#file;
     this.#file = next;
     this.#segment++;
     this.#offset = 0;
+    await previous.close();
   }
 }
 

@@ -55,6 +55,10 @@ export interface WriterCalls {
   openRoomLog: { request: { position: JournalPosition; tenantId: string; log: RoomLogRequest }; result: RoomLogState };
   /** Applies them, and closes their database. */
   closeRooms: { request: { position: JournalPosition; tenantId: string }; result: null };
+  /** Applies all committed events, and closes some databases. */
+  release: { request: { position: JournalPosition; databases: readonly DatabaseName[] }; result: null };
+  /** Rewrites a database, so that its files hold nothing that was deleted. */
+  vacuum: { request: { database: DatabaseName }; result: null };
   /** Applies all events, and closes all databases. */
   close: { request: { position: JournalPosition }; result: null };
 }

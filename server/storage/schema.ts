@@ -1,6 +1,7 @@
 import { AUTOMATION_TABLES } from "./tables/automations.ts";
 import { JOB_TABLES } from "./tables/jobs.ts";
 import { NOTIFICATION_TABLES } from "./tables/notifications.ts";
+import { TENANT_TABLES } from "./tables/tenants.ts";
 import { TRANSFER_TABLES } from "./tables/transfers.ts";
 import { UPLOAD_TABLES } from "./tables/uploads.ts";
 import { WEBHOOK_TABLES } from "./tables/webhooks.ts";
@@ -68,6 +69,7 @@ export const PLATFORM_MIGRATIONS: readonly string[] = [
     change TEXT
   ) STRICT;
   `,
+  TENANT_TABLES,
 ];
 
 /** `data/tenants/{tenantId}/registry.db` */

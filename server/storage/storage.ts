@@ -1,10 +1,11 @@
+import { readdir } from "node:fs/promises";
 import type { SectionDraft } from "../../log/journal-format.ts";
 import type { EventSource } from "../../log/replay.ts";
 import { StorageError, toStorageError } from "../../log/storage-error.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import { Journal, type JournalPosition } from "./journal.ts";
-import { Layout } from "./layout.ts";
+import { Layout, segmentNumber } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { Change, EventRun, JournalScope, ReaderCalls, SqlValue, Statement, WriterCalls } from "./requests.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
@@ -59,6 +60,10 @@ export class Storage {
   readonly #unapplied = new Set<string>();
   /** Message of the last error of a notification; empty after a success. */
   #lastError = "";
+  /** Tenants whose registries are neither opened nor created. */
+  readonly #sealed = new Set<string>();
+  /** Settles when the latest write to the journal has ended. */
+  #writing: Promise<unknown> = Promise.resolve();
 
   private constructor(
     layout: Layout,
@@ -112,7 +117,7 @@ export class Storage {
    */
   async commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
-    const payloads = await this.#journal.append(drafts);
+    const payloads = await this.#inTurn(() => this.#journal.append(drafts));
     for (const payload of payloads) this.#unannounced += payload.length;
     if (this.#unannounced > NOTICE_BYTES) void this.#notify();
     else this.#notifyLater();
@@ -140,11 +145,12 @@ export class Storage {
    * one that fails does not affect the others.
    */
   transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {
-    return this.#changes.add({ database, statements });
+    return this.#isSealed(database) ? Promise.reject(sealed()) : this.#changes.add({ database, statements });
   }
 
   /** Runs statements that record no entries in a transaction. Returns the rows that each returns, such as those of `RETURNING`. */
   async transactAndRead<Rows extends readonly unknown[][]>(database: DatabaseName, statements: readonly Statement[]): Promise<Rows> {
+    if (this.#isSealed(database)) throw sealed();
     return (await this.#write("transactAndRead", { database, statements })) as unknown as Rows;
   }
 
@@ -162,6 +168,7 @@ export class Storage {
 
   /** Reads rows. `hydrate` must have opened the database of a session before. */
   async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
+    if (this.#isSealed(database)) throw sealed();
     const read = () => this.#reader.call("query", { database, sql, params });
     if (database.kind !== "session") {
       return (await read().catch(async (error: unknown) => {
@@ -221,6 +228,35 @@ export class Storage {
     await this.#reader.call("release", { database });
   }
 
+  /** Applies all committed events, and closes databases in both threads. They are opened again when they are used. */
+  async releaseAll(databases: readonly DatabaseName[]): Promise<void> {
+    await Promise.all(databases.map((database) => this.release(database)));
+    await this.#write("release", { position: this.#position, databases });
+  }
+
+  /** Rejects every later use of a tenant's registry, so that no late write creates it again after it was removed. */
+  seal(tenantId: string): void {
+    this.#sealed.add(tenantId);
+  }
+
+  /** Rewrites a database, so that its files hold nothing that was deleted. */
+  async vacuum(database: DatabaseName): Promise<void> {
+    await this.#write("vacuum", { database });
+  }
+
+  /**
+   * Applies and removes everything that the journal holds at the time of the call.
+   *
+   * @throws StorageError if some of it cannot be applied, for example because the disk is full
+   */
+  async emptyJournal(): Promise<void> {
+    await this.#inTurn(() => this.#journal.beginSegment());
+    const { segment } = this.#position;
+    await this.releaseAll([]);
+    const isLeft = (name: string) => (segmentNumber(name) ?? segment) < segment;
+    if ((await readdir(this.layout.journal)).some(isLeft)) throw new StorageError("failed", "Events in the journal could not be applied.");
+  }
+
   /**
    * Checks that the threads respond and that the disk is not full.
    *
@@ -248,6 +284,17 @@ export class Storage {
   #write<Name extends keyof WriterCalls>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]> {
     this.#changes.flush();
     return this.#writer.call(call, request);
+  }
+
+  #isSealed(database: DatabaseName): boolean {
+    return "tenantId" in database && this.#sealed.has(database.tenantId);
+  }
+
+  /** Runs a write to the journal after the earlier ones. */
+  #inTurn<T>(write: () => Promise<T>): Promise<T> {
+    const written = this.#writing.then(write, write);
+    this.#writing = written;
+    return written;
   }
 
   get #position(): JournalPosition {
@@ -288,4 +335,8 @@ export class Storage {
     }
     this.#lastError = error?.message ?? "";
   }
+}
+
+function sealed(): StorageError {
+  return new StorageError("failed", "The tenant was purged.");
 }

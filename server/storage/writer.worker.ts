@@ -101,6 +101,16 @@ serveCalls<WriterCalls>(
       pool.release({ kind: "rooms", tenantId });
       return null;
     },
+    release({ position, databases }: WriterCalls["release"]["request"]) {
+      applier.ingest(position);
+      report(applier.applyAll());
+      for (const database of databases) pool.release(database);
+      return null;
+    },
+    vacuum({ database }: WriterCalls["vacuum"]["request"]) {
+      pool.get(database).vacuum();
+      return null;
+    },
     close({ position }: WriterCalls["close"]["request"]) {
       clearTimeout(applyTimer);
       clearTimeout(idleTimer);

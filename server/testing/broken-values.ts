@@ -34,7 +34,11 @@ function wrongValues(schema: JsonSchema): [string, unknown][] {
   if (maximum !== undefined) wrong.push(["is one too large", maximum + 1]);
   if (maxItems !== undefined)
     wrong.push(["has one too many", Array.from({ length: maxItems + 1 }, () => ({ name: "a", mimeType: "b", data: "" }))]);
-  if (pattern !== undefined) wrong.push(["breaks the pattern", "../../etc"], ["has a line end behind it", `${"a".repeat(8)}\n`]);
+  if (pattern !== undefined) {
+    // A display name may look like a path.
+    const text = new RegExp(pattern, "u").test("../../etc") ? "a\0b" : "../../etc";
+    wrong.push(["breaks the pattern", text], ["has a line end behind it", `${"a".repeat(8)}\n`]);
+  }
   if (types.includes("integer") || types.includes("number")) wrong.push(["is a number as text", "7"]);
   const bytes = schema["x-max-json-bytes"];
   if (bytes !== undefined) wrong.push(["is one byte too large", { a: "x".repeat(bytes + 1 - '{"a":""}'.length) }]);

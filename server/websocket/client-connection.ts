@@ -177,8 +177,8 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     setTimeout(() => this.#socket.destroy(), CLOSE_TIMEOUT_MS).unref();
   }
 
-  accessEnded({ closeCode, reason, error }: AccessEnd): void {
-    if (error !== null) this.send(serializeError({ code: "UNAUTHENTICATED", message: error }));
+  accessEnded({ closeCode, reason, error, code = "UNAUTHENTICATED" }: AccessEnd): void {
+    if (error !== null) this.send(serializeError({ code, message: error }));
     this.close(closeCode, reason);
   }
 

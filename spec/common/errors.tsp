@@ -164,7 +164,7 @@ enum ErrorCode {
   @httpStatus(409) @rpcCode(-32041) LAST_OWNER,
 
   /** An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed. */
-  @httpStatus(503) @rpcCode(-32060) TENANT_SUSPENDED,
+  @httpStatus(503) @rpcCode(-32060) @retryable TENANT_SUSPENDED,
 
   /** An operator has archived or purged the tenant. */
   @httpStatus(410) @rpcCode(-32061) TENANT_ARCHIVED,

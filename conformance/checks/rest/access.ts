@@ -64,6 +64,23 @@ export const ACCESS_CHECKS: readonly Check[] = [
     },
   },
   {
+    id: "rest-v2/access/operators",
+    covers: ["REST-OPERATOR-1"],
+    about: "Every endpoint for operators fails with UNAUTHENTICATED without a token, and with FORBIDDEN for the owner of a tenant.",
+    needs: {},
+    async run(context) {
+      for (const operation of context.spec.gateway.operations.filter(({ forOperators }) => forOperators)) {
+        for (const [as, code] of [
+          [null, "UNAUTHENTICATED"],
+          ["owner", "FORBIDDEN"],
+        ] as const) {
+          const { body } = await callEndpoint(context, operation, unknownIds(), as);
+          verifyMatch({ body: { code } }, { body, what: `${operation.method} ${operation.path}` }, "REST-OPERATOR-1");
+        }
+      }
+    },
+  },
+  {
     id: "rest-v1/access/tenants",
     covers: ["REST-TENANT-1"],
     about: "Every endpoint gives the owner of another tenant the same answer for existing and unknown resources.",

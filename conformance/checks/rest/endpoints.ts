@@ -34,6 +34,7 @@ const OTHERS: Readonly<Record<string, string>> = {
   automationId: UNKNOWN,
   runId: UNKNOWN,
   step: "work",
+  tenantId: "nobody",
   webhookId: UNKNOWN,
   deliveryId: UNKNOWN,
   integration: "nothing",
@@ -96,11 +97,15 @@ const BODIES: Readonly<Record<string, Json>> = {
   JobRetry: { type: "test.changed" },
   NewCredential: { value: "changed" },
   NewKeyRotation: {},
+  NewTenant: { id: "changed" },
+  TenantPatch: { name: "Changed" },
+  TenantPurge: { name: "nobody" },
+  FlagSet: { flags: [] },
 };
 
-/** Returns the endpoints that require authentication. */
+/** Returns the endpoints for the members of a tenant. */
 export function authenticatedOperations({ spec }: CheckContext): OperationModel[] {
-  return spec.gateway.operations.filter(({ authenticated }) => authenticated);
+  return spec.gateway.operations.filter(({ authenticated, forOperators }) => authenticated && !forOperators);
 }
 
 /**

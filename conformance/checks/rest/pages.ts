@@ -49,7 +49,9 @@ export const PAGE_CHECKS: readonly Check[] = [
     async run(context) {
       const session = await context.request({ method: "POST", path: "/api/v1/sessions", body: { agentType: "scripted" } });
       const id = String((session.body as JsonObject)["id"]);
-      const lists = context.spec.gateway.operations.filter(({ parameters }) => parameters.some(({ wireName }) => wireName === "cursor"));
+      const lists = context.spec.gateway.operations.filter(
+        ({ parameters, forOperators }) => !forOperators && parameters.some(({ wireName }) => wireName === "cursor"),
+      );
       for (const { path, parameters } of lists) {
         const needed = parameters
           .filter(({ required, in: place }) => required && place === "query")

@@ -25,6 +25,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       of: ({ stepUp = false }) => String(stepUp),
     },
     {
+      name: "forOperators",
+      type: "boolean",
+      doc: "Only the operators of the gateway can call it.",
+      of: ({ forOperators = false }) => String(forOperators),
+    },
+    {
       name: "requestClass",
       type: '"read" | "write" | "expensive"',
       doc: "Class of the request for rate limits.",

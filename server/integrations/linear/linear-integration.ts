@@ -54,9 +54,9 @@ export class LinearIntegration implements Integration {
     }
   }
 
-  changed(tenantId: string, connection: Connection | null): void {
+  changed(tenantId: string, connection: Connection | null): Promise<void> {
     const open = () => new LinearConnection({ parts: this.#parts, tenantId, connection: connection as Connection, fetch: this.#fetch });
-    void this.#connections.replace(tenantId, connection === null ? null : open);
+    return this.#connections.replace(tenantId, connection === null ? null : open);
   }
 
   /** Handles a webhook. It only tells which issue has changed, so a repeated or late one does no harm. */

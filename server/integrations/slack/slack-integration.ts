@@ -54,9 +54,9 @@ export class SlackIntegration implements Integration {
     return account;
   }
 
-  changed(tenantId: string, connection: Connection | null): void {
+  changed(tenantId: string, connection: Connection | null): Promise<void> {
     const shared = { parts: this.#parts, fetch: this.#fetch, connect: this.#connect, networks: this.#networks };
-    void this.#connections.replace(tenantId, connection === null ? null : () => new SlackConnection({ ...shared, tenantId, connection }));
+    return this.#connections.replace(tenantId, connection === null ? null : () => new SlackConnection({ ...shared, tenantId, connection }));
   }
 
   /** Handles a request of Slack's Events API, or a click. */

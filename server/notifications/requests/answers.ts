@@ -18,7 +18,7 @@ import { findRequest, type OpenRequest } from "./open-request.ts";
 export interface AnswersOptions {
   readonly links: Pick<AnswerLinks, "read">;
   readonly inbox: Pick<InboxStore, "find">;
-  readonly directory: Pick<SessionDirectory, "find">;
+  readonly directory: Pick<SessionDirectory, "find" | "hasTenant">;
   readonly members: Pick<MemberDirectory, "read" | "membership">;
   readonly turns: Pick<TurnsService, "answerQuestion">;
   readonly log: Logger;
@@ -89,7 +89,7 @@ export class Answers {
   async #open(token: string) {
     const { links, inbox, members, directory } = this.#options;
     const target = await links.read(token);
-    const item = target === null ? null : await inbox.find(target.tenantId, target.itemId);
+    const item = target === null || !(await directory.hasTenant(target.tenantId)) ? null : await inbox.find(target.tenantId, target.itemId);
     const { sessionId, title: sessionName } = item?.entry ?? {};
     if (target === null || item === null || sessionId === undefined || sessionName === undefined) throw invalidLink();
     const { tenantId } = target;

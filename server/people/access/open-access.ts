@@ -1,7 +1,8 @@
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
-import type { Permission } from "../../../generated/gateway/types.ts";
+import type { ErrorCode, Permission } from "../../../generated/gateway/types.ts";
+import { closedTenant, type TenantGate } from "../../platform/tenant-gate.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
-import type { Membership } from "../../request/membership.ts";
+import { type Membership, OperatorAccess } from "../../request/membership.ts";
 import { Expiry } from "./expiry.ts";
 
 /** An authenticated caller. */
@@ -17,6 +18,8 @@ export interface AccessEnd {
   readonly reason: string;
   /** Sent as an error before the connection is closed; null if the close code says enough. */
   readonly error: string | null;
+  /** Code of the error, if the caller has lost access for another reason than its credential or role. */
+  readonly code?: ErrorCode;
 }
 
 export const ACCESS_ENDS = {
@@ -73,13 +76,15 @@ const OPENING_MS = 60_000;
  */
 export class OpenAccess {
   readonly #now: () => number;
+  readonly #gate: Pick<TenantGate, "closedState"> | undefined;
   readonly #grants = new Map<AccessHolder, Grant>();
   /** Ended sessions, oldest first, with the time until which their tokens are rejected. */
   readonly #endedSessions = new Map<string, number>();
   #recentEnds: RecentEnd[] = [];
 
   /** @param now returns Unix milliseconds */
-  constructor(now: () => number) {
+  constructor(now: () => number, gate?: Pick<TenantGate, "closedState">) {
+    this.#gate = gate;
     this.#now = now;
   }
 
@@ -136,6 +141,14 @@ export class OpenAccess {
     this.#closeAll(({ caller: { membership } }) => which(membership), end);
   }
 
+  /** Closes all that is open in tenants that the gate rejects. */
+  endClosedTenants(): void {
+    for (const [holder, { caller }] of [...this.#grants]) {
+      const end = this.#endByGate(caller.membership);
+      if (end !== null) this.#close(holder, end);
+    }
+  }
+
   /** Closes what depends on a permission that a member has gained or lost. Call it after the change. */
   changed(which: (membership: Membership) => boolean): void {
     this.#closeAll(
@@ -160,7 +173,15 @@ export class OpenAccess {
   /** Returns why an authenticated caller has lost access; null if it has not. */
   #endOf(membership: Membership): AccessEnd | null {
     if (this.#hasEnded(membership.signIn?.sessionId)) return ACCESS_ENDS.signedOut;
-    return this.#recentEnds.find(({ which }) => which(membership))?.end ?? null;
+    return this.#recentEnds.find(({ which }) => which(membership))?.end ?? this.#endByGate(membership);
+  }
+
+  #endByGate(membership: Membership): AccessEnd | null {
+    const state = this.#gate?.closedState(membership.tenantId);
+    if (state === undefined || membership instanceof OperatorAccess) return null;
+    const { code, message } = closedTenant(state);
+    const closeCode = state === "suspended" ? CLOSE_CODES.TENANT_SUSPENDED : CLOSE_CODES.TENANT_ARCHIVED;
+    return { closeCode, reason: message, error: message, code };
   }
 
   #closeAll(which: (grant: Grant) => boolean, end: AccessEnd): void {

@@ -18,7 +18,7 @@ export interface ApiKeyDirectoryOptions {
   store: ApiKeyStore;
   files: KeyFiles;
   members: Pick<MemberDirectory, "membership">;
-  sessions: Pick<SessionDirectory, "openTenant" | "tenants">;
+  sessions: Pick<SessionDirectory, "openTenant" | "hasTenant">;
   /** Returns the time in Unix milliseconds. */
   now: () => number;
   /** Logs a failure that is not reported to any client. */
@@ -63,11 +63,11 @@ export class ApiKeyDirectory implements KeyAuthenticator {
     known?.then(revoke, () => undefined);
   }
 
-  /** Forgets the keys of a removed member. */
-  async forgetOwner(tenantId: string, userId: string): Promise<void> {
+  /** Forgets the keys of a removed member; without a user, all keys of the tenant. */
+  async forgetOwner(tenantId: string, userId?: string): Promise<void> {
     for (const [id, reading] of this.#known) {
       const known = await reading.catch(() => null);
-      if (known?.tenantId === tenantId && known.stored.createdBy === userId) this.forget(id);
+      if (known?.tenantId === tenantId && (userId === undefined || known.stored.createdBy === userId)) this.forget(id);
     }
   }
 
@@ -118,7 +118,7 @@ export class ApiKeyDirectory implements KeyAuthenticator {
     const { store, files, sessions } = this.#options;
     const tenantId = await files.tenantOf(id);
     // Opening a tenant creates it, and its files may have been removed.
-    if (tenantId === null || !(await sessions.tenants()).includes(tenantId)) throw invalidKey();
+    if (tenantId === null || !(await sessions.hasTenant(tenantId))) throw invalidKey();
     await sessions.openTenant(tenantId);
     const stored = await store.read(tenantId, id);
     if (stored === null) throw invalidKey();

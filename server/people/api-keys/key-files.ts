@@ -1,8 +1,9 @@
 import { createHmac, randomBytes } from "node:crypto";
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { readIfExists } from "../../foundation/read-if-exists.ts";
 import { replaceFile } from "../../foundation/replace-file.ts";
+import { nullIfMissing } from "../../workspace/workspace-path.ts";
 
 const SECRET_BYTES = 32;
 
@@ -43,6 +44,13 @@ export class KeyFiles {
   /** Removes a deleted API key. */
   async remove(id: string): Promise<void> {
     await rm(this.#path(id), { force: true });
+  }
+
+  /** Removes all API keys of a tenant. */
+  async removeTenant(tenantId: string): Promise<void> {
+    for (const id of (await readdir(join(this.#folder, "tenants")).catch(nullIfMissing)) ?? []) {
+      if ((await this.tenantOf(id)) === tenantId) await this.remove(id);
+    }
   }
 
   /** Reads the secret. Creates it with the first key. */

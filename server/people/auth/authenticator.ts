@@ -1,5 +1,7 @@
+import type { OperatorAuthority } from "../../platform/operator-authority.ts";
+import type { TenantGate } from "../../platform/tenant-gate.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
-import { type Claims, CredentialAccess, Member, type Membership } from "../../request/membership.ts";
+import { type Claims, CredentialAccess, Member, type Membership, OperatorAccess } from "../../request/membership.ts";
 import { NO_ROLE } from "../../request/role-grant.ts";
 import type { Authenticated, OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
@@ -31,6 +33,12 @@ export interface KeyAuthenticator {
   authenticate(token: string, address: string): Promise<Authenticated> | null;
 }
 
+/** Decisions of the level above tenants. */
+interface Platform {
+  readonly gate: Pick<TenantGate, "check">;
+  readonly operators: Pick<OperatorAuthority, "includes">;
+}
+
 /** Identity of every caller in dev mode. */
 export const DEVELOPER: Claims = { userId: "dev-user-001", email: "developer@example.com", tenantId: "dev", expiresAt: null };
 
@@ -43,8 +51,10 @@ export class Authenticator {
   readonly #members: MemberDirectory;
   readonly #access: OpenAccess;
   readonly #keys: KeyAuthenticator;
+  readonly #platform: Platform;
 
-  constructor(verifier: TokenVerifier, members: MemberDirectory, access: OpenAccess, keys: KeyAuthenticator) {
+  constructor(verifier: TokenVerifier, members: MemberDirectory, access: OpenAccess, keys: KeyAuthenticator, platform: Platform) {
+    this.#platform = platform;
     this.#verifier = verifier;
     this.#members = members;
     this.#access = access;
@@ -54,16 +64,17 @@ export class Authenticator {
   /**
    * @param address IP address of the caller
    * @param owner current owner of the connection. A token of another user is rejected before it can create a membership
-   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN, INVALID_STATE
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN, INVALID_STATE, TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   async authenticate(token: string, address: string, owner: Membership | null = null): Promise<Authenticated> {
-    const byKey = await this.#keys.authenticate(token, address);
+    const byKey = await this.#byKey(token, address);
     if (byKey !== null) {
       checkOwner(owner, byKey.membership);
       return byKey;
     }
     return this.#enter(token, address, (claims) => {
       checkOwner(owner, claims);
+      this.#platform.gate.check(claims.tenantId);
       return this.#members.membership(claims);
     });
   }
@@ -73,14 +84,34 @@ export class Authenticator {
    * API key, and only an email address that the caller owns, because invitations are for addresses.
    *
    * @param address IP address of the caller
-   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN, TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   async identify(token: string, address: string): Promise<Authenticated> {
-    const byKey = await this.#keys.authenticate(token, address);
-    if (byKey !== null) return byKey;
-    return this.#enter(token, address, async ({ userId, tenantId, email, hasUnverifiedEmail }) => {
-      return new Member(userId, tenantId, hasUnverifiedEmail ? "" : email, NO_ROLE);
-    });
+    const caller = (await this.#byKey(token, address)) ?? (await this.#enter(token, address, withoutRole));
+    this.#platform.gate.check(caller.membership.tenantId);
+    return caller;
+  }
+
+  /**
+   * Authenticates an operator, whatever the state of the tenant in their token. The returned membership has no permissions.
+   *
+   * @param address IP address of the caller
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
+   */
+  async operator(token: string, address: string): Promise<Authenticated> {
+    if ((await this.#byKey(token, address)) !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
+    const { membership, expiresAt } = await this.#enter(token, address, withoutRole);
+    if (!(await this.#platform.operators.includes(membership))) {
+      throw new GatewayError("FORBIDDEN", "Only operators of the gateway can do this.");
+    }
+    return { membership: new OperatorAccess(membership.member, { signIn: membership.signIn }), expiresAt };
+  }
+
+  /** Authenticates the bearer of an API key. Returns null if the token is none. */
+  async #byKey(token: string, address: string): Promise<Authenticated | null> {
+    const caller = await this.#keys.authenticate(token, address);
+    if (caller !== null) this.#platform.gate.check(caller.membership.tenantId);
+    return caller;
   }
 
   /** Verifies a token, and admits its bearer. */
@@ -100,4 +131,9 @@ export class Authenticator {
 function checkOwner(owner: Membership | null, caller: Pick<Membership, "tenantId" | "userId">): void {
   if (owner === null || (owner.tenantId === caller.tenantId && owner.userId === caller.userId)) return;
   throw new GatewayError("INVALID_STATE", "The connection belongs to another user. Open a new connection.");
+}
+
+/** Returns the bearer of a token as a member without permissions. */
+async function withoutRole({ userId, tenantId, email, hasUnverifiedEmail }: Claims): Promise<Member> {
+  return new Member(userId, tenantId, hasUnverifiedEmail ? "" : email, NO_ROLE);
 }

@@ -18,7 +18,7 @@ export interface InvitationRow {
   /** Address that the invitation is for; null for anybody who has the token. */
   email: string | null;
   role: string;
-  /** Member who invited. */
+  /** Member who invited, or `BY_OPERATOR`. */
   created_by: string;
   created_at: number;
   expires_at: number;
@@ -29,7 +29,7 @@ export interface NewInvitation {
   readonly tenantId: string;
   readonly role: string;
   readonly email: string | null;
-  /** Member who invites. */
+  /** Member who invites, or `BY_OPERATOR`. */
   readonly createdBy: string;
   readonly expiresInMs: number;
 }
@@ -53,8 +53,12 @@ export interface InvitationsOptions {
   readonly now: () => number;
 }
 
+/** Maker of the invitation for a tenant's first owner, which works only while the tenant has no members. No user has this ID. */
+export const BY_OPERATOR = "";
+
 /** Earlier versions stored the first owner's invitation here, without a maker. Its link is replaced by one for an operator. */
-const OPEN = "accepted_by IS NULL AND expires_at > ? AND created_by IS NOT NULL";
+const OPEN = `accepted_by IS NULL AND expires_at > ? AND created_by IS NOT NULL
+  AND (created_by <> '${BY_OPERATOR}' OR NOT EXISTS (SELECT 1 FROM members))`;
 
 /** Invitations to tenants. Each works once. */
 export class Invitations {
@@ -188,7 +192,7 @@ export class Invitations {
   async #backedGrant(tenantId: string, { created_by: createdBy, role }: InvitationRow): Promise<RoleGrant | null> {
     const { roles } = this.#options;
     const grant = await roles.grant(tenantId, role);
-    if (grant === null) return null;
+    if (grant === null || createdBy === BY_OPERATOR) return grant;
     const makersRole = await this.#roleOf(tenantId, createdBy);
     if (makersRole === null || (role === "owner" && makersRole !== "owner")) return null;
     const own = await roles.grant(tenantId, makersRole);

@@ -6,7 +6,7 @@ import type { ProviderStore, StoredProvider } from "./provider-store.ts";
 
 export interface CompanyProvidersOptions {
   readonly store: ProviderStore;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants" | "storedTenants" | "isActive">;
   readonly domains: Pick<MailDomains, "confirmedDomains">;
   readonly autoJoin: Pick<AutoJoin, "join">;
   /** Logs a failure that is not reported to any client. */
@@ -35,16 +35,20 @@ export class CompanyProviders {
 
   /** Returns the providers of all tenants, with their secrets. */
   async all(): Promise<Found> {
-    const tenants = await this.#options.sessions.tenants();
-    const unreadable: string[] = [];
+    const { sessions } = this.#options;
+    const tenants = await sessions.storedTenants();
+    // The links of accounts to the providers of a suspended tenant are kept.
+    const unreadable = tenants.filter((tenantId) => !sessions.isActive(tenantId));
     const providers = await Promise.all(
-      tenants.map((tenantId) =>
-        this.#ofTenant(tenantId).catch((error: unknown) => {
-          this.#options.warn(tenantId, "", "failed to read the sign-in providers", error);
-          unreadable.push(tenantId);
-          return [];
-        }),
-      ),
+      tenants
+        .filter((tenantId) => sessions.isActive(tenantId))
+        .map((tenantId) =>
+          this.#ofTenant(tenantId).catch((error: unknown) => {
+            this.#options.warn(tenantId, "", "failed to read the sign-in providers", error);
+            unreadable.push(tenantId);
+            return [];
+          }),
+        ),
     );
     // On a gateway of several companies, the sign-in page must not name its customers.
     const offered = tenants.length === 1 ? providers.flat().map(({ id }) => id) : [];

@@ -21,7 +21,7 @@ export type OpenRequest = LogBody<QuestionRequested> | LogBody<PermissionRequest
 export type TurnEventBody = Extract<DurableEventBody, { turnId: string }>;
 
 /** Reason for closing a session. */
-export type ClosingReason = "archived" | "deleted" | "rewound" | "shutdown";
+export type ClosingReason = "archived" | "deleted" | "rewound" | "shutdown" | "suspended";
 
 /** The running turn. */
 export interface ActiveTurn {

@@ -2,6 +2,7 @@ import { onTestFinished } from "vitest";
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import type { TurnCredits } from "../../billing/turn-charges.ts";
+import { TenantGate } from "../../platform/tenant-gate.ts";
 import { openTestStorage, storedEvents, type TestStorage } from "../../storage/testing/test-storage.ts";
 import { Uploads } from "../../uploads/uploads.ts";
 import { Provisions } from "../agent/provisions.ts";
@@ -34,6 +35,7 @@ export async function openTestSessions(): Promise<TestSessions> {
   const uploads = new Uploads({ storage: stored.storage, warn: () => undefined, now: Date.now });
   const provisions = new Provisions();
   const directory = new SessionDirectory({
+    gate: new TenantGate(),
     storage: stored.storage,
     uploads,
     log: stored.log,

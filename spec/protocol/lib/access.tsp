@@ -40,6 +40,9 @@ extern dec permissionWhen(
 /** Marks an operation that only people can call, and only after a recent sign-in. */
 extern dec stepUp(target: Operation);
 
+/** Marks an operation that only the operators of the server can call, whatever their permissions. */
+extern dec forOperators(target: Operation);
+
 /** Marks an operation that takes much longer than others, and has a rate limit of its own. */
 extern dec expensive(target: Operation);
 

@@ -79,6 +79,7 @@ export const roleGrants = stateOf<EnumMember[]>(stateKeys.grants);
 export const requiredPermissions = stateOf<EnumMember>(stateKeys.permission);
 export const conditionalPermissions = stateOf<ConditionalPermission[]>(stateKeys.permissionWhen);
 export const stepUps = stateOf<true>(stateKeys.stepUp);
+export const operatorsOnly = stateOf<true>(stateKeys.forOperators);
 export const expensives = stateOf<true>(stateKeys.expensive);
 export const accessTables = stateOf<true>(stateKeys.accessTable);
 export const neededPermissions = stateOf<EnumMember[]>(stateKeys.needs);
@@ -149,6 +150,7 @@ export const $decorators = {
       conditionalPermissions.set(context.program, target, [{ property, value, permission }, ...list]);
     },
     stepUp: (context: Context, target: Operation) => stepUps.set(context.program, target, true),
+    forOperators: (context: Context, target: Operation) => operatorsOnly.set(context.program, target, true),
     expensive: (context: Context, target: Operation) => expensives.set(context.program, target, true),
     accessTable: (context: Context, target: Enum) => accessTables.set(context.program, target, true),
     needs: (context: Context, target: EnumMember, ...needed: EnumMember[]) => neededPermissions.set(context.program, target, needed),

@@ -183,6 +183,7 @@ export const $lib = createTypeSpecLibrary({
     permission: { description: "permission of a message or operation" },
     permissionWhen: { description: "permissions that depend on a property" },
     stepUp: { description: "operations that require a recent sign-in" },
+    forOperators: { description: "operations that only operators can call" },
     expensive: { description: "operations with a rate limit of their own" },
     accessTable: { description: "enums that say what their members need" },
     needs: { description: "permissions that a member of an access table needs" },

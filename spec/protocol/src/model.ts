@@ -188,6 +188,8 @@ export interface OperationModel {
   permission: string | null;
   /** True if only people can call it, and only after a recent sign-in. */
   stepUp?: true;
+  /** True if only the operators of the server can call it. */
+  forOperators?: true;
   /** True if it has a rate limit of its own, because it takes much longer than others. */
   expensive?: true;
   /** Access level that the caller's key requires; null if the protocol uses permissions. */

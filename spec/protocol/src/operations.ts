@@ -31,6 +31,7 @@ function operationModel(program: Program, namespace: Namespace, schemas: SchemaW
     path: http.path,
     permission: permission ? String(permission.value ?? permission.name) : null,
     ...(decorated.stepUps.get(program, operation) ? { stepUp: true } : {}),
+    ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),
     access: decorated.accessLevels.get(program, operation) ?? null,
     sessionParameter: decorated.sessionProperties.get(program, operation) ?? null,

@@ -122,7 +122,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   /** The tenant must keep at least one owner. */
   LAST_OWNER: { status: 409, retryable: false },
   /** An operator has suspended the tenant. Its data is kept, and nothing runs in it until it is resumed. */
-  TENANT_SUSPENDED: { status: 503, retryable: false },
+  TENANT_SUSPENDED: { status: 503, retryable: true },
   /** An operator has archived or purged the tenant. */
   TENANT_ARCHIVED: { status: 410, retryable: false },
   /** The resource does not exist. */

@@ -18,6 +18,7 @@ import type {
   FileList,
   FileRestored,
   FilesSkipped,
+  FlagsChanged,
   Heartbeat,
   History,
   InboxChanged,
@@ -147,6 +148,7 @@ export interface EventMap {
   room_synced: RoomSynced;
   room_presence: RoomPresence;
   room_deleted: RoomDeleted;
+  flags_changed: FlagsChanged;
 }
 
 /** The `type` of an event. */

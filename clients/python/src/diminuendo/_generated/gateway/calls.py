@@ -21,6 +21,7 @@ from .types import (
     FileList,
     FileRestored,
     FilesSkipped,
+    FlagsChanged,
     Heartbeat,
     History,
     InboxChanged,
@@ -186,6 +187,7 @@ EventType: TypeAlias = Literal[
     "room_synced",
     "room_presence",
     "room_deleted",
+    "flags_changed",
 ]
 """The `type` of an event."""
 
@@ -301,6 +303,7 @@ ServerEvent: TypeAlias = Union[
     RoomSynced,
     RoomPresence,
     RoomDeleted,
+    FlagsChanged,
 ]
 """Any event sent by the gateway."""
 

@@ -138,7 +138,7 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "VALIDATION_FAILED": ErrorCodeFacts(400, -32602, False, False),
     "MEMBER_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
     "LAST_OWNER": ErrorCodeFacts(409, -32041, False, False),
-    "TENANT_SUSPENDED": ErrorCodeFacts(503, -32060, False, False),
+    "TENANT_SUSPENDED": ErrorCodeFacts(503, -32060, True, False),
     "TENANT_ARCHIVED": ErrorCodeFacts(410, -32061, False, False),
     "NOT_FOUND": ErrorCodeFacts(404, -32004, False, False),
     "CONFLICT": ErrorCodeFacts(409, -32042, False, False),

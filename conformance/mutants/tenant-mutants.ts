@@ -1,0 +1,34 @@
+import type { JsonObject } from "../trace/format.ts";
+import type { Mutant, MutantRun } from "./mutant.ts";
+import { changed, onHttp, onServerFrame } from "./tamper.ts";
+
+/** Answers with an empty list instead of an error. */
+function ignoring(code: string) {
+  return () => ({
+    answer: ((_request, answer) =>
+      (answer.body as JsonObject | null)?.["code"] === code
+        ? { status: 200, headers: { ...answer.headers, "content-type": "application/json" }, body: { items: [], nextCursor: null } }
+        : answer) satisfies MutantRun["answer"],
+  });
+}
+
+/** Servers that violate the requirements for tenants and flags. */
+export const TENANT_MUTANTS: readonly Mutant[] = [
+  onHttp({ name: "owners-list-tenants", rule: "REST-OPERATOR-1", about: "Owners can list the tenants." }, () => ({
+    answer: (request, answer) =>
+      request.method === "GET" && request.path === "/api/v1/tenants" ? ignoring("FORBIDDEN")().answer(request, answer) : answer,
+  })),
+  onHttp({ name: "suspended-tenant-reads", rule: "REST-OPERATOR-2", about: "A suspended tenant can read." }, ignoring("TENANT_SUSPENDED")),
+  onHttp({ name: "archived-tenant-reads", rule: "REST-OPERATOR-3", about: "An archived tenant can read." }, ignoring("TENANT_ARCHIVED")),
+  onHttp({ name: "purge-without-name", rule: "REST-OPERATOR-4", about: "Purges a tenant whatever the name." }, () => ({
+    request: (request) => (request.path.endsWith("/purge") ? { ...request, body: Buffer.from('{"name":"Acme"}') } : request),
+  })),
+  onServerFrame(
+    { name: "flags-stay-off", rule: "REST-OPERATOR-5", about: "Reports no flag as on to connected clients." },
+    (frame, wire) => {
+      if (frame["type"] !== "flags_changed") return [frame];
+      wire.close(1011);
+      return [changed(frame, { flags: [] })];
+    },
+  ),
+];

@@ -1,0 +1,127 @@
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { TenantPart } from "../platform/tenant-gate.ts";
+import { FlagStore } from "../tenants/flag-store.ts";
+import { FlagsOperations } from "../tenants/flags-operations.ts";
+import { type PurgeStep, Purges } from "../tenants/purges.ts";
+import { TenantData } from "../tenants/tenant-data.ts";
+import { TenantLifecycle } from "../tenants/tenant-lifecycle.ts";
+import { TenantStore } from "../tenants/tenant-store.ts";
+import { TenantsOperations } from "../tenants/tenants-operations.ts";
+import type { Core } from "./core.ts";
+import type { Services } from "./services.ts";
+import type { SessionParts } from "./session-parts.ts";
+
+/** Parts of the gateway by which operators manage tenants. */
+export interface Tenants {
+  readonly operations: TenantsOperations;
+  readonly flags: FlagsOperations;
+  readonly purges: Purges;
+}
+
+/** Time for which stopping a tenant waits for requests that are being handled, in ms. */
+const REQUESTS_MS = 30_000;
+
+export function createTenants(core: Core, parts: SessionParts, services: Services): Tenants {
+  const { storage, gate, config, now } = core;
+  const { warn } = core.observer;
+  const { directory, broadcaster } = parts;
+  const { platform, operators, invitations, members, memberships: index } = services;
+  const store = new TenantStore({ platform, storage, withRegistry: () => directory.storedTenants() });
+  const isMember = async (tenantId: string, userId: string) =>
+    (await directory.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 0;
+  const data = new TenantData({ storage, platform, store, index, isMember });
+  const lifecycle = new TenantLifecycle({ platform, store, gate, parts: () => allParts(core, parts, services, data), now, warn });
+  const steps = () => purgeSteps(core, parts, services, data);
+  const purges = new Purges({ platform, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, warn });
+  const flags = new FlagStore(platform);
+  const hasAccounts = config.builtinIdentity !== null;
+  const shared = { platform, store, lifecycle, purges, flags, operators, invitations, hasAccounts, now };
+  return {
+    operations: new TenantsOperations({ ...shared, sessions: directory }),
+    flags: new FlagsOperations({ store: flags, broadcaster, tenants: () => directory.tenants(), now }),
+    purges,
+  };
+}
+
+/** Returns the parts of the gateway in the order in which they stop: first what starts work, last what stores its results. */
+function allParts({ gate, identity }: Core, { directory, eventLog }: SessionParts, services: Services, data: TenantData): TenantPart[] {
+  const { access, jobs, readers, integrations, automations } = services;
+  const loadedSessions = async (tenantId: string) => (await directory.ofTenant(tenantId)).map(({ record }) => record.id);
+  const refreshProviders = async () => identity?.companiesChanged();
+  return [
+    { name: "connections", stop: async () => access.endClosedTenants() },
+    { name: "jobs", stop: (tenantId) => jobs.stopTenant(tenantId), resume: (tenantId) => jobs.openTenant(tenantId) },
+    { name: "journal readers", stop: (tenantId) => readers.stopTenant(tenantId), resume: async (tenantId) => readers.openTenant(tenantId) },
+    { name: "automations", resume: (tenantId) => automations.openTenant(tenantId) },
+    { name: "sign-in providers", stop: refreshProviders, resume: refreshProviders },
+    {
+      name: "integrations",
+      stop: (tenantId) => integrations.service.stopTenant(tenantId),
+      async resume(tenantId) {
+        await integrations.service.openTenant(tenantId);
+        await integrations.repositories.resume(tenantId);
+      },
+    },
+    {
+      name: "sessions",
+      async stop(tenantId) {
+        await directory.stopTenant(tenantId);
+        await Promise.race([gate.whenIdle(tenantId), delay(REQUESTS_MS, undefined, { ref: false })]);
+        // Those requests may have loaded further sessions.
+        await directory.stopTenant(tenantId);
+        await Promise.all((await loadedSessions(tenantId)).map((sessionId) => integrations.repositories.end(sessionId)));
+      },
+      resume: (tenantId) => directory.resumeTenant(tenantId),
+    },
+    ...gate.parts,
+    {
+      name: "databases",
+      async stop(tenantId) {
+        await eventLog.flush();
+        await data.close(tenantId, await loadedSessions(tenantId));
+      },
+    },
+  ];
+}
+
+/** Returns the steps of a purge. The registry is removed late, because earlier steps read from it what there is. */
+function purgeSteps(core: Core, { directory }: SessionParts, { apiKeys, configStore, companies }: Services, data: TenantData): PurgeStep[] {
+  const { gate, storage, podium, identity, config } = core;
+  return [
+    { name: "journal", run: (tenantId) => data.removeCommits(tenantId) },
+    {
+      name: "sessions",
+      async run(tenantId) {
+        await directory.forgetTenant(tenantId);
+        await data.removeSessions(tenantId, async (sessionId) => podium?.records.releaseSession(sessionId));
+      },
+    },
+    ...gate.parts.flatMap((part) => (part.purge === undefined ? [] : { name: part.name, run: part.purge.bind(part) })),
+    {
+      name: "configuration",
+      async run(tenantId) {
+        const folder = storage.layout.tenant(tenantId);
+        await mkdir(folder, { recursive: true });
+        await configStore.purge(tenantId, join(folder, "configuration.part"));
+      },
+    },
+    {
+      name: "keys",
+      async run(tenantId) {
+        await apiKeys.files.removeTenant(tenantId);
+        await apiKeys.directory.forgetOwner(tenantId);
+      },
+    },
+    {
+      name: "accounts",
+      async run(tenantId) {
+        companies.changed(tenantId);
+        await identity?.erase(await data.exclusiveMembers(tenantId, config.operators ?? []));
+      },
+    },
+    { name: "registry", run: (tenantId) => data.removeFolder(tenantId) },
+    { name: "platform", run: (tenantId) => data.removePlatformRows(tenantId) },
+  ];
+}

@@ -1,0 +1,66 @@
+import { isDeepStrictEqual } from "node:util";
+import type * as rest from "../../generated/gateway/operations.ts";
+import { serializeFlagsChanged } from "../../generated/gateway/serializers.ts";
+import type { Flag } from "../../generated/gateway/types.ts";
+import { textFrame } from "../../log/text-frame.ts";
+import { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Call } from "../request/call.ts";
+import { checkIfMatch, etagOf } from "../request/etag.ts";
+import type { Broadcaster } from "../sessions/log/broadcaster.ts";
+import { enabledFlags, normalizeFlags } from "./flag-rules.ts";
+import type { FlagStore, StoredFlags } from "./flag-store.ts";
+
+export interface FlagsOperationsOptions {
+  readonly store: FlagStore;
+  readonly broadcaster: Pick<Broadcaster, "members" | "announceToEach">;
+  /** Lists the tenants that can be used. */
+  readonly tenants: () => Promise<string[]>;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** REST endpoints of flags. */
+export class FlagsOperations implements rest.FlagsOperations<Call> {
+  readonly #options: FlagsOperationsOptions;
+  readonly #changes = new SerialQueue();
+
+  constructor(options: FlagsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async read() {
+    return versioned(await this.#options.store.read());
+  }
+
+  write({ ifMatch, body }: rest.FlagsWriteInput, { origin }: Call) {
+    const { store, now } = this.#options;
+    const flags = normalizeFlags(body.flags);
+    return this.#changes.run("", async () => {
+      const before = await store.read();
+      checkIfMatch(ifMatch, etagOf(before.version), "The flags");
+      const after = await store.write(flags, origin, now());
+      await this.#announce(before.flags, after.flags);
+      return versioned(after);
+    });
+  }
+
+  async readEnabled(_input: rest.FlagsReadEnabledInput, { membership }: Call) {
+    return { status: 200, body: { flags: enabledFlags((await this.#options.store.read()).flags, membership.tenantId) } } as const;
+  }
+
+  /** Sends their flags to the connections of the tenants for which they have changed. */
+  async #announce(before: readonly Flag[], after: readonly Flag[]): Promise<void> {
+    const { broadcaster, tenants } = this.#options;
+    for (const tenantId of await tenants()) {
+      if (broadcaster.members(tenantId).size === 0) continue;
+      const flags = enabledFlags(after, tenantId);
+      if (isDeepStrictEqual(flags, enabledFlags(before, tenantId))) continue;
+      const frame = textFrame(serializeFlagsChanged({ flags }));
+      broadcaster.announceToEach(tenantId, () => frame);
+    }
+  }
+}
+
+function versioned({ flags, version }: StoredFlags) {
+  return { status: 200, headers: { etag: etagOf(version) }, body: { flags } } as const;
+}

@@ -1,0 +1,96 @@
+import { readdir, readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { MembershipIndex } from "../platform/membership-index.ts";
+import { isOperator } from "../platform/operator-store.ts";
+import type { PlatformDatabase } from "../platform/platform-database.ts";
+import { trashedSession } from "../storage/layout.ts";
+import { removeTree } from "../storage/remove-tree.ts";
+import type { Storage } from "../storage/storage.ts";
+import { nullIfMissing } from "../workspace/workspace-path.ts";
+import type { TenantStore } from "./tenant-store.ts";
+
+export interface TenantDataOptions {
+  readonly storage: Storage;
+  readonly platform: PlatformDatabase;
+  readonly store: Pick<TenantStore, "queryRegistry">;
+  readonly index: Pick<MembershipIndex, "tenantsOf">;
+  /** Whether a person is a member of a tenant whose data is kept. */
+  readonly isMember: (tenantId: string, userId: string) => Promise<boolean>;
+}
+
+/** Rows of `platform.db` about a tenant. Its own row and the operators' journal stay. */
+const PLATFORM_ROWS = [
+  "DELETE FROM memberships WHERE tenant_id = ?",
+  "DELETE FROM mail_domains WHERE tenant_id = ?",
+  "DELETE FROM operator_invitations WHERE tenant_id = ?",
+  // Stored answers have the name and the note. That of the purge has neither, and is kept.
+  "DELETE FROM idempotent_requests WHERE status IN (200, 201) AND body ->> 'id' = ?",
+];
+
+/** Closes and removes what the storage holds of a stopped tenant. Each method can be repeated. */
+export class TenantData {
+  readonly #options: TenantDataOptions;
+
+  constructor(options: TenantDataOptions) {
+    this.#options = options;
+  }
+
+  /** Applies the committed events of a tenant, and closes its databases. @param sessionIds sessions whose databases may be open */
+  async close(tenantId: string, sessionIds: readonly string[]): Promise<void> {
+    const sessions = sessionIds.map((sessionId) => ({ kind: "session", sessionId }) as const);
+    await this.#options.storage.releaseAll([...sessions, { kind: "registry", tenantId }]);
+  }
+
+  /** Removes the events of a tenant from the commit journal. Call it first: after a kill, they would create the files of sessions again. */
+  async removeCommits(tenantId: string): Promise<void> {
+    const { storage } = this.#options;
+    await storage.emptyJournal();
+    // Copies of damaged commits, which are kept for inspection.
+    for (const name of (await readdir(storage.layout.journal)).filter((file) => file.endsWith(".damaged"))) {
+      const path = join(storage.layout.journal, name);
+      if ((await readFile(path)).includes(tenantId)) await rm(path);
+    }
+  }
+
+  /** Removes the folders of a tenant's sessions, including deleted ones. @param release frees what a session has elsewhere */
+  async removeSessions(tenantId: string, release: (sessionId: string) => Promise<void>): Promise<void> {
+    const { storage, store } = this.#options;
+    const { layout } = storage;
+    const ids = (await store.queryRegistry<{ id: string }>(tenantId, "SELECT id FROM sessions")).map(({ id }) => id);
+    const trash = ((await readdir(layout.trash).catch(nullIfMissing)) ?? []).flatMap((name) => trashedSession(name) ?? []);
+    const deleted = trash.flatMap((entry) => (entry.tenantId === tenantId ? [entry.sessionId] : []));
+    await this.close(tenantId, ids);
+    for (const sessionId of [...ids, ...deleted]) {
+      await release(sessionId);
+      await removeTree(layout.session(sessionId));
+    }
+    for (const sessionId of deleted) await removeTree(layout.trashed(tenantId, sessionId));
+  }
+
+  /** Returns the present and former members of a tenant who belong to no other one, and are no operators. */
+  async exclusiveMembers(tenantId: string, operators: readonly string[]): Promise<string[]> {
+    const { platform, store, index, isMember } = this.#options;
+    const exclusive: string[] = [];
+    for (const { userId } of await store.queryRegistry<{ userId: string }>(tenantId, 'SELECT user_id AS "userId" FROM members')) {
+      if (operators.includes(userId) || (await isOperator(platform, userId))) continue;
+      const memberships = await Promise.all((await index.tenantsOf(userId)).map((other) => isMember(other, userId)));
+      if (!memberships.includes(true)) exclusive.push(userId);
+    }
+    return exclusive;
+  }
+
+  /** Removes the folder of a tenant with its registry, which nothing can create again afterwards. */
+  async removeFolder(tenantId: string): Promise<void> {
+    const { storage } = this.#options;
+    storage.seal(tenantId);
+    await this.close(tenantId, []);
+    await removeTree(storage.layout.tenant(tenantId));
+  }
+
+  /** Removes the rows of `platform.db` about a tenant, and what its files hold of earlier rows. */
+  async removePlatformRows(tenantId: string): Promise<void> {
+    const { platform, storage } = this.#options;
+    await platform.transact(PLATFORM_ROWS.map((sql) => ({ sql, params: [tenantId] })));
+    await storage.vacuum({ kind: "platform" });
+  }
+}
