@@ -6,6 +6,7 @@ import { PEOPLE_COMMANDS } from "./definitions/people-commands.ts";
 import { REPORTS_COMMANDS } from "./definitions/reports-commands.ts";
 import { RESOURCES_COMMANDS } from "./definitions/resources-commands.ts";
 import { SESSIONS_COMMANDS } from "./definitions/sessions-commands.ts";
+import { TENANTS_COMMANDS } from "./definitions/tenants-commands.ts";
 import { UPLOADS_COMMANDS } from "./definitions/uploads-commands.ts";
 
 /** All commands, for parsing, help and completion. `commands/main.ts` and `diminuendo.js` run them. */
@@ -17,6 +18,7 @@ export const COMMANDS: readonly Command[] = [
   ...RESOURCES_COMMANDS,
   ...BACKGROUND_COMMANDS,
   ...REPORTS_COMMANDS,
+  ...TENANTS_COMMANDS,
   ...OPERATIONS_COMMANDS,
 ];
 

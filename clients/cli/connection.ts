@@ -10,12 +10,13 @@ interface Connecting {
 /**
  * Connects without retries: if the gateway is unreachable at the start, its address is probably wrong. Later the client reconnects.
  *
- * @throws UnreachableError, ClosedError
+ * @throws UnreachableError, ClosedError; GatewayError TENANT_SUSPENDED
  */
 export async function connect(client: Connecting, url: string): Promise<void> {
   const failed = new Promise<never>((_resolve, reject) => {
     const stop = client.on("state", ({ state, error }) => {
       if (state === "open") stop();
+      else if (error instanceof GatewayError && error.code === "TENANT_SUSPENDED") reject(error);
       else if (state === "waiting") reject(error instanceof GatewayError ? new UnreachableError(reasonOf(error)) : unreachable(url));
     });
   });
