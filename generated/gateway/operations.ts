@@ -38,6 +38,7 @@ import type {
   Device,
   DeviceId,
   DevicePage,
+  EnabledFlags,
   EntryOrder,
   Epoch,
   EventPage,
@@ -50,6 +51,7 @@ import type {
   FilePage,
   FileUsage,
   FileVersion,
+  FlagSet,
   Fork,
   GithubBranchPage,
   GithubComment,
@@ -112,11 +114,14 @@ import type {
   NewSession,
   NewSessionPullRequest,
   NewSignInProvider,
+  NewTenant,
   NewTurn,
   NewWebhook,
   NotificationSettings,
   NotificationTest,
   NotificationTestResult,
+  OperatorStatus,
+  OwnerInvitation,
   PlannedRuns,
   Preferences,
   PreferencesPatch,
@@ -166,6 +171,12 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  Tenant,
+  TenantId,
+  TenantPage,
+  TenantPatch,
+  TenantPurge,
+  TenantState,
   TransferProblemPage,
   TriggerPreview,
   TurnId,
@@ -1548,6 +1559,123 @@ export interface WebhooksRedeliverInput {
 
 export type WebhooksRedeliverResult = { status: 200; body: WebhookDelivery };
 
+export interface TenantsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** State of the tenants. All by default. */
+  state?: TenantState;
+}
+
+export type TenantsListResult = { status: 200; body: TenantPage };
+
+export interface TenantsCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewTenant;
+}
+
+export type TenantsCreateResult = { status: 201; body: Tenant; headers: { location: string; etag: string } };
+
+export interface TenantsReadInput {
+  tenantId: TenantId;
+}
+
+export type TenantsReadResult = { status: 200; body: Tenant; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface TenantsUpdateInput {
+  tenantId: TenantId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: TenantPatch;
+}
+
+export type TenantsUpdateResult = { status: 200; body: Tenant; headers: { etag: string } };
+
+export interface TenantsInviteInput {
+  tenantId: TenantId;
+}
+
+export type TenantsInviteResult = { status: 200; body: OwnerInvitation };
+
+export interface TenantsSuspendInput {
+  tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type TenantsSuspendResult = { status: 200; body: Tenant; headers: { etag: string } };
+
+export interface TenantsResumeInput {
+  tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type TenantsResumeResult = { status: 200; body: Tenant; headers: { etag: string } };
+
+export interface TenantsArchiveInput {
+  tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type TenantsArchiveResult = { status: 200; body: Tenant; headers: { etag: string } };
+
+export interface TenantsPurgeInput {
+  tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: TenantPurge;
+}
+
+export type TenantsPurgeResult = { status: 202; body: Tenant };
+
+export type TenantsReadOperatorStatusInput = Record<string, never>;
+
+export type TenantsReadOperatorStatusResult = { status: 200; body: OperatorStatus };
+
+export type FlagsReadInput = Record<string, never>;
+
+export type FlagsReadResult = { status: 200; body: FlagSet; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface FlagsWriteInput {
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: FlagSet;
+}
+
+export type FlagsWriteResult = { status: 200; body: FlagSet; headers: { etag: string } };
+
+export type FlagsReadEnabledInput = Record<string, never>;
+
+export type FlagsReadEnabledResult = { status: 200; body: EnabledFlags };
+
 export type BillingBalanceInput = Record<string, never>;
 
 export type BillingBalanceResult = { status: 200; body: CreditBalance };
@@ -2626,6 +2754,65 @@ export interface WebhooksOperations<Call> {
   readonly redeliver: (input: WebhooksRedeliverInput, call: Call) => Promise<WebhooksRedeliverResult>;
 }
 
+export interface TenantsOperations<Call> {
+  /** Lists the tenants, including those that a token has created. */
+  readonly list: (input: TenantsListInput, call: Call) => Promise<TenantsListResult>;
+
+  /** Creates a tenant without members. Fails with `CONFLICT` if a tenant has or had the ID, in whatever case. */
+  readonly create: (input: TenantsCreateInput, call: Call) => Promise<TenantsCreateResult>;
+
+  /** Returns a tenant. Its `ETag` changes with its name, note and state. */
+  readonly read: (input: TenantsReadInput, call: Call) => Promise<TenantsReadResult>;
+
+  /** Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge. */
+  readonly update: (input: TenantsUpdateInput, call: Call) => Promise<TenantsUpdateResult>;
+
+  /**
+   * Creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide
+   * themselves who joins, or if it is not active.
+   */
+  readonly invite: (input: TenantsInviteInput, call: Call) => Promise<TenantsInviteResult>;
+
+  /**
+   * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
+   * queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+   */
+  readonly suspend: (input: TenantsSuspendInput, call: Call) => Promise<TenantsSuspendResult>;
+
+  /** Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge. */
+  readonly resume: (input: TenantsResumeInput, call: Call) => Promise<TenantsResumeResult>;
+
+  /**
+   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+   * purge.
+   */
+  readonly archive: (input: TenantsArchiveInput, call: Call) => Promise<TenantsArchiveResult>;
+
+  /**
+   * Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+   * with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
+   * the caller's token.
+   */
+  readonly purge: (input: TenantsPurgeInput, call: Call) => Promise<TenantsPurgeResult>;
+
+  /** Returns whether the caller is an operator. */
+  readonly readOperatorStatus: (input: TenantsReadOperatorStatusInput, call: Call) => Promise<TenantsReadOperatorStatusResult>;
+}
+
+export interface FlagsOperations<Call> {
+  /** Returns all flags. */
+  readonly read: (input: FlagsReadInput, call: Call) => Promise<FlagsReadResult>;
+
+  /**
+   * Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
+   * the same name, or if a flag is both on and off for a tenant.
+   */
+  readonly write: (input: FlagsWriteInput, call: Call) => Promise<FlagsWriteResult>;
+
+  /** Returns the flags that are on for the caller's tenant. */
+  readonly readEnabled: (input: FlagsReadEnabledInput, call: Call) => Promise<FlagsReadEnabledResult>;
+}
+
 export interface BillingOperations<Call> {
   /** Returns the credits of the tenant. */
   readonly balance: (input: BillingBalanceInput, call: Call) => Promise<BillingBalanceResult>;
@@ -2841,6 +3028,8 @@ export interface Operations<Call> {
   readonly invitations: InvitationsOperations<Call>;
   readonly integrations: IntegrationsOperations<Call>;
   readonly webhooks: WebhooksOperations<Call>;
+  readonly tenants: TenantsOperations<Call>;
+  readonly flags: FlagsOperations<Call>;
   readonly billing: BillingOperations<Call>;
   readonly automations: AutomationsOperations<Call>;
   readonly automationRuns: AutomationRunsOperations<Call>;

@@ -66,6 +66,8 @@ export const SCALARS = {
   ErrorMessage: { maxLength: 500 },
   /** ID of an uploaded file, assigned by the gateway. */
   FileId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Name of a flag, for example `new-editor`. */
+  FlagName: { pattern: "^[a-z][a-z0-9._-]{0,63}$" },
   /** Name of a branch or tag. */
   GitReference: { pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$", minLength: 1, maxLength: 250 },
   /** Name of an account at GitHub. */
@@ -159,6 +161,10 @@ export const SCALARS = {
    * characters fails with `AUTH_FAILED`.
    */
   TenantId: { pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$" },
+  /** Display name of a tenant. It has no control characters, and no white space at its ends. */
+  TenantName: { pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", minLength: 1, maxLength: 100 },
+  /** Text about a tenant that only operators see, for example the reason of a suspension. */
+  TenantNote: { maxLength: 2000 },
   /** Time of a day, for example `22:00`. */
   TimeOfDay: { pattern: "^([01]\\d|2[0-3]):[0-5]\\d$" },
   /** Name of a time zone in the IANA database, for example `Europe/Vienna`. */

@@ -57,6 +57,7 @@ import type {
   DevicePage,
   DiffBlock,
   DurableEvent,
+  EnabledFlags,
   Error,
   ErrorDetail,
   EventPage,
@@ -81,6 +82,9 @@ import type {
   FileUsage,
   FileVersion,
   FilesSkipped,
+  Flag,
+  FlagSet,
+  FlagsChanged,
   GithubBranch,
   GithubBranchPage,
   GithubComment,
@@ -130,6 +134,8 @@ import type {
   NotificationSettings,
   NotificationTestResult,
   OmittedParts,
+  OperatorStatus,
+  OwnerInvitation,
   PatchOperation,
   PendingRequest,
   PermissionOption,
@@ -142,6 +148,7 @@ import type {
   ProblemDetails,
   Project,
   ProjectPage,
+  PurgeProgress,
   QuestionAnswered,
   QuestionOption,
   QuestionRequested,
@@ -216,6 +223,9 @@ import type {
   SpendingLimits,
   StateSnapshot,
   Steered,
+  Tenant,
+  TenantPage,
+  TenantTotals,
   TerminalBlock,
   TerminalComplete,
   TerminalStream,
@@ -474,6 +484,10 @@ export function serializeRoomPresence(value: Untyped<RoomPresence>): string {
 
 export function serializeRoomDeleted(value: Untyped<RoomDeleted>): string {
   return "{\"type\":\"room_deleted\",\"roomId\":" + JSON.stringify(value.roomId) + "}";
+}
+
+export function serializeFlagsChanged(value: Untyped<FlagsChanged>): string {
+  return "{\"type\":\"flags_changed\",\"flags\":" + (JSON.stringify(value.flags) ?? "null") + "}";
 }
 
 export function serializeProblemDetails(value: ProblemDetails): string {
@@ -857,6 +871,33 @@ export function serializeWebhookDelivery(value: WebhookDelivery): string {
 
 export function serializeWebhookDeliveryPage(value: WebhookDeliveryPage): string {
   return "{\"items\":" + `[${value.items.map(serializeWebhookDelivery).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeTenantPage(value: TenantPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeTenant).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeTenant(value: Tenant): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"note\":" + JSON.stringify(value.note) + ",\"state\":\"" + value.state + "\",\"flags\":" + (JSON.stringify(value.flags) ?? "null") + ",\"createdAt\":\"" + value.createdAt + "\",\"stateChangedAt\":\"" + value.stateChangedAt + "\"";
+  if (value.totals !== undefined) json += ",\"totals\":" + serializeTenantTotals(value.totals);
+  if (value.purge !== undefined) json += ",\"purge\":" + serializePurgeProgress(value.purge);
+  return json + "}";
+}
+
+export function serializeOwnerInvitation(value: OwnerInvitation): string {
+  return "{\"link\":" + JSON.stringify(value.link) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
+}
+
+export function serializeOperatorStatus(value: OperatorStatus): string {
+  return "{\"isOperator\":" + value.isOperator + "}";
+}
+
+export function serializeFlagSet(value: FlagSet): string {
+  return "{\"flags\":" + `[${value.flags.map(serializeFlag).join(",")}]` + "}";
+}
+
+export function serializeEnabledFlags(value: EnabledFlags): string {
+  return "{\"flags\":" + (JSON.stringify(value.flags) ?? "null") + "}";
 }
 
 export function serializeCreditBalance(value: CreditBalance): string {
@@ -1318,6 +1359,24 @@ export function serializeWebhookAttempt(value: WebhookAttempt): string {
   if (value.status !== undefined) json += ",\"status\":" + jsonNumber(value.status);
   if (value.error !== undefined) json += ",\"error\":" + JSON.stringify(value.error);
   if (value.response !== undefined) json += ",\"response\":" + JSON.stringify(value.response);
+  return json + "}";
+}
+
+export function serializeTenantTotals(value: TenantTotals): string {
+  return "{\"members\":" + jsonNumber(value.members) + ",\"sessions\":" + jsonNumber(value.sessions) + ",\"files\":" + jsonNumber(value.files) + ",\"fileBytes\":" + jsonNumber(value.fileBytes) + "}";
+}
+
+export function serializePurgeProgress(value: PurgeProgress): string {
+  let json = "{\"step\":" + JSON.stringify(value.step);
+  if (value.error !== undefined) json += ",\"error\":" + JSON.stringify(value.error);
+  return json + "}";
+}
+
+export function serializeFlag(value: Flag): string {
+  let json = "{\"name\":" + JSON.stringify(value.name) + ",\"percentage\":" + jsonNumber(value.percentage);
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.onFor !== undefined) json += ",\"onFor\":" + (JSON.stringify(value.onFor) ?? "null");
+  if (value.offFor !== undefined) json += ",\"offFor\":" + (JSON.stringify(value.offFor) ?? "null");
   return json + "}";
 }
 

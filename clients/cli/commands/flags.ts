@@ -61,7 +61,7 @@ async function change(line: CommandLine, name: string, next: (before: Flag | und
   const { body, etag } = await client.flags.read();
   const flag = next(body.flags.find((other) => other.name === name));
   const flags = [...(flag === null ? [] : [flag]), ...body.flags.filter((other) => other.name !== name)];
-  return (await client.flags.write({ ifMatch: etag, body: { flags } })).body.flags;
+  return (await client.flags.write({ ifMatch: etag ?? "*", body: { flags } })).body.flags;
 }
 
 /** @throws UsageError */

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { SessionPage } from "./conversation/session-page.tsx";
-import { closedBy, connection } from "./gateway/client.ts";
+import { closedBy, connection, suspension } from "./gateway/client.ts";
 import { groups, sessions } from "./gateway/sessions.ts";
 import { isEntering, signInRequest } from "./gateway/token.ts";
 import { Home } from "./home/home.tsx";
@@ -57,7 +57,7 @@ export function App(): JSX.Element {
     <div class={`app on-${route.value.page}`}>
       <Sidebar />
       <main>
-        {connection.value === "lost" && <p class="banner">{text.reconnecting}</p>}
+        {connection.value === "lost" && <p class="banner">{suspension.value ?? text.reconnecting}</p>}
         {connection.value === "closed" && (
           <p class="banner bad" role="alert">
             {closedBy.value?.message ?? text.connection.closed}
@@ -105,6 +105,7 @@ const LATER = {
   skills: async () => (await import("./skills/skills-page.tsx")).SkillsPage,
   keys: async () => (await import("./access/keys-page.tsx")).KeysPage,
   integrations: async () => (await import("./integrations/integrations-page.tsx")).IntegrationsPage,
+  tenants: async () => (await import("./tenants/tenants-page.tsx")).TenantsPage,
   uploads: async () => (await import("./uploads/uploads-page.tsx")).UploadsPage,
   webhooks: async () => (await import("./webhooks/webhooks-page.tsx")).WebhooksPage,
   credentials: async () => (await import("./credentials/credentials-page.tsx")).CredentialsPage,

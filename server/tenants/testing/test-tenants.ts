@@ -72,6 +72,8 @@ export async function leaveMarks(url: string, token: string, marker: string): Pr
   await made("POST", "files", formWith(`${marker}.txt`, marker));
   await made("POST", "automations", { name: marker, prompt: marker, agentType: "echo" });
   await made("POST", "invitations", { role: "member", email: `${marker}@example.com` });
+  await made("POST", "rooms", { id: "lobby", name: marker, events: [{ name: "message" }] });
+  await made("POST", "rooms/lobby/events", { event: "message", data: marker });
   const { key } = await made("POST", "api-keys", { name: marker, permissions: ["session:read"] });
   const client = await TestClient.connect(url, token);
   const sessionIds: string[] = [];

@@ -15,6 +15,8 @@ export { OPTIONS as connectionOptions };
 export const connection = signal<"connecting" | "open" | "lost" | "closed">("connecting");
 /** The error that closed the connection for good, such as another version of the protocol. */
 export const closedBy = signal<Error | null>(null);
+/** Message of the gateway while the tenant is suspended; otherwise null. */
+export const suspension = signal<string | null>(null);
 /** The signed-in person. Null until the first connection. */
 export const identity = signal<Identity | null>(null);
 
@@ -40,8 +42,12 @@ client.on("state", (change) => {
     clearTimeout(patience);
     patience = undefined;
     connection.value = "open";
+    suspension.value = null;
   } else if (change.state === "closed") {
     closed(change);
+  } else if (change.error !== null && "code" in change.error && change.error.code === "TENANT_SUSPENDED") {
+    suspension.value = change.error.message;
+    connection.value = "lost";
   } else if (connection.value === "open") {
     patience ??= setTimeout(() => {
       connection.value = "lost";

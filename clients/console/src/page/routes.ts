@@ -13,6 +13,7 @@ const ADDRESSES = {
   keys: "settings/keys",
   integrations: "settings/integrations",
   webhooks: "settings/webhooks",
+  tenants: "settings/tenants",
   credentials: "settings/credentials",
   usage: "settings/usage",
   projects: "settings/projects",

@@ -6,6 +6,7 @@ import { roleName, text } from "../texts/en.ts";
 import { Later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
+import { useIsOperator } from "./use-is-operator.ts";
 
 const loadStepUp = async () => (await import("../shell/step-up-dialog.tsx")).StepUpDialog;
 
@@ -13,6 +14,7 @@ const loadStepUp = async () => (await import("../shell/step-up-dialog.tsx")).Ste
 export function SettingsFrame({ children }: { children: ComponentChildren }): JSX.Element {
   const person = identity.value;
   const { page: current } = route.value;
+  const isOperator = useIsOperator();
   const pages = [
     { page: "settings", name: text.general, isShown: true },
     { page: "notifications", name: text.notifications, isShown: may("config:read") },
@@ -29,6 +31,7 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
     { page: "jobs", name: text.jobs, isShown: may("automation:read") },
     { page: "webhooks", name: text.webhooks, isShown: may("integration:manage") },
     { page: "audit", name: text.audit, isShown: may("audit:read") },
+    { page: "tenants", name: text.tenants, isShown: isOperator },
   ] as const;
   const tabs = (
     <nav class="tabs all" aria-label={text.settings}>

@@ -290,6 +290,7 @@ export const text = {
   integrations: "Integrations",
   filesPage: "Files",
   webhooks: "Webhooks",
+  tenants: "Tenants",
   credentials: "Credentials",
   jobs: "Jobs",
   audit: "Audit",

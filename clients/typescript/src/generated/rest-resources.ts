@@ -40,6 +40,7 @@ import type {
   DeviceId,
   DevicePage,
   DurableEvent,
+  EnabledFlags,
   EntryOrder,
   Epoch,
   EventPage,
@@ -54,6 +55,7 @@ import type {
   FilePage,
   FileUsage,
   FileVersion,
+  FlagSet,
   Fork,
   GithubBranch,
   GithubBranchPage,
@@ -122,11 +124,14 @@ import type {
   NewSession,
   NewSessionPullRequest,
   NewSignInProvider,
+  NewTenant,
   NewTurn,
   NewWebhook,
   NotificationSettings,
   NotificationTest,
   NotificationTestResult,
+  OperatorStatus,
+  OwnerInvitation,
   PlannedRuns,
   Preferences,
   PreferencesPatch,
@@ -181,6 +186,12 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  Tenant,
+  TenantId,
+  TenantPage,
+  TenantPatch,
+  TenantPurge,
+  TenantState,
   TransferProblem,
   TransferProblemPage,
   TriggerPreview,
@@ -1302,6 +1313,97 @@ export interface WebhooksRedeliverParams {
    */
   readonly idempotencyKey?: string;
 }
+
+export interface TenantsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** State of the tenants. All by default. */
+  readonly state?: TenantState;
+}
+
+export interface TenantsCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewTenant;
+}
+
+export interface TenantsReadParams {
+  readonly tenantId: TenantId;
+}
+
+export interface TenantsUpdateParams {
+  readonly tenantId: TenantId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: TenantPatch;
+}
+
+export interface TenantsInviteParams {
+  readonly tenantId: TenantId;
+}
+
+export interface TenantsSuspendParams {
+  readonly tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface TenantsResumeParams {
+  readonly tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface TenantsArchiveParams {
+  readonly tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface TenantsPurgeParams {
+  readonly tenantId: TenantId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: TenantPurge;
+}
+
+export type TenantsReadOperatorStatusParams = Record<never, never>;
+
+export type FlagsReadParams = Record<never, never>;
+
+export interface FlagsWriteParams {
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: FlagSet;
+}
+
+export type FlagsReadEnabledParams = Record<never, never>;
 
 export type BillingBalanceParams = Record<never, never>;
 
@@ -3139,6 +3241,145 @@ export class WebhooksRest {
   }
 }
 
+export class TenantsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the tenants, including those that a token has created.
+   *
+   * `GET /api/v1/tenants`.
+   */
+  list(input: TenantsListParams = {}, options?: RequestOptions): RestPages<TenantPage, Tenant> {
+    return this.#rest.pages<TenantPage, Tenant>({"method":"GET","path":"/api/v1/tenants","body":"json","query":["limit","cursor","state"]}, input, options);
+  }
+
+  /**
+   * Creates a tenant without members. Fails with `CONFLICT` if a tenant has or had the ID, in whatever case.
+   *
+   * `POST /api/v1/tenants`.
+   */
+  create(input: TenantsCreateParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns a tenant. Its `ETag` changes with its name, note and state.
+   *
+   * `GET /api/v1/tenants/{tenantId}`.
+   */
+  read(input: TenantsReadParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"GET","path":"/api/v1/tenants/{tenantId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge.
+   *
+   * `PATCH /api/v1/tenants/{tenantId}`.
+   */
+  update(input: TenantsUpdateParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide
+   * themselves who joins, or if it is not active.
+   *
+   * `POST /api/v1/tenants/{tenantId}/invitation`.
+   */
+  invite(input: TenantsInviteParams, options?: RequestOptions): Promise<Answer<OwnerInvitation>> {
+    return this.#rest.request<OwnerInvitation>({"method":"POST","path":"/api/v1/tenants/{tenantId}/invitation","body":"json"}, input, options);
+  }
+
+  /**
+   * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
+   * queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+   *
+   * `POST /api/v1/tenants/{tenantId}/suspend`.
+   */
+  suspend(input: TenantsSuspendParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants/{tenantId}/suspend","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge.
+   *
+   * `POST /api/v1/tenants/{tenantId}/resume`.
+   */
+  resume(input: TenantsResumeParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants/{tenantId}/resume","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+   * purge.
+   *
+   * `POST /api/v1/tenants/{tenantId}/archive`.
+   */
+  archive(input: TenantsArchiveParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants/{tenantId}/archive","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+   * with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
+   * the caller's token.
+   *
+   * `POST /api/v1/tenants/{tenantId}/purge`.
+   */
+  purge(input: TenantsPurgeParams, options?: RequestOptions): Promise<Answer<Tenant>> {
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants/{tenantId}/purge","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns whether the caller is an operator.
+   *
+   * Requires `session:read`. `GET /api/v1/me/operator`.
+   */
+  readOperatorStatus(input: TenantsReadOperatorStatusParams = {}, options?: RequestOptions): Promise<Answer<OperatorStatus>> {
+    return this.#rest.request<OperatorStatus>({"method":"GET","path":"/api/v1/me/operator","body":"json"}, input, options);
+  }
+}
+
+export class FlagsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns all flags.
+   *
+   * `GET /api/v1/flags`.
+   */
+  read(input: FlagsReadParams = {}, options?: RequestOptions): Promise<Answer<FlagSet>> {
+    return this.#rest.request<FlagSet>({"method":"GET","path":"/api/v1/flags","body":"json"}, input, options);
+  }
+
+  /**
+   * Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
+   * the same name, or if a flag is both on and off for a tenant.
+   *
+   * `PUT /api/v1/flags`.
+   */
+  write(input: FlagsWriteParams, options?: RequestOptions): Promise<Answer<FlagSet>> {
+    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Returns the flags that are on for the caller's tenant.
+   *
+   * Requires `session:read`. `GET /api/v1/me/flags`.
+   */
+  readEnabled(input: FlagsReadEnabledParams = {}, options?: RequestOptions): Promise<Answer<EnabledFlags>> {
+    return this.#rest.request<EnabledFlags>({"method":"GET","path":"/api/v1/me/flags","body":"json"}, input, options);
+  }
+}
+
 export class BillingRest {
   readonly #rest: RestCaller;
 
@@ -3667,6 +3908,8 @@ export class RestResources {
   readonly invitations: InvitationsRest;
   readonly integrations: IntegrationsRest;
   readonly webhooks: WebhooksRest;
+  readonly tenants: TenantsRest;
+  readonly flags: FlagsRest;
   readonly billing: BillingRest;
   readonly automations: AutomationsRest;
   readonly automationRuns: AutomationRunsRest;
@@ -3705,6 +3948,8 @@ export class RestResources {
     this.invitations = new InvitationsRest(rest);
     this.integrations = new IntegrationsRest(rest);
     this.webhooks = new WebhooksRest(rest);
+    this.tenants = new TenantsRest(rest);
+    this.flags = new FlagsRest(rest);
     this.billing = new BillingRest(rest);
     this.automations = new AutomationsRest(rest);
     this.automationRuns = new AutomationRunsRest(rest);

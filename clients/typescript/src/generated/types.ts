@@ -1127,6 +1127,12 @@ export type EarlierSteps = StepName[];
 /** Email address. */
 export type EmailAddress = string;
 
+/** Flags that are on for a tenant. */
+export interface EnabledFlags {
+  /** Names of the flags in alphabetical order. */
+  flags: FlagName[];
+}
+
 /** Name of a key that encrypts secrets. */
 export type EncryptionKeyId = string;
 
@@ -1483,6 +1489,38 @@ export interface FilesSkipped {
   /** Number of files, as far as they were counted. */
   count: number;
   reason: SkippedReason;
+}
+
+/** A switch that is on for a share of the tenants. */
+export interface Flag {
+  name: FlagName;
+  /**
+   * Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the
+   * percentage switches the flag off for none.
+   */
+  percentage: number;
+  /** Purpose of the flag. */
+  description?: string;
+  /** Tenants for which the flag is on, whatever the percentage. */
+  onFor?: TenantId[];
+  /** Tenants for which the flag is off, whatever the percentage. */
+  offFor?: TenantId[];
+}
+
+/** Name of a flag, for example `new-editor`. */
+export type FlagName = string;
+
+/** All flags of the gateway. */
+export interface FlagSet {
+  /** Flags with different names. Responses order them by name. */
+  flags: Flag[];
+}
+
+/** The flags that are on for the caller's tenant have changed. Sent to all connections of the tenant. */
+export interface FlagsChanged {
+  type: "flags_changed";
+  /** Names of the flags in alphabetical order. */
+  flags: FlagName[];
 }
 
 /** Request body for forking a session. */
@@ -3050,6 +3088,15 @@ export interface NewSignInProvider {
   role?: RoleName;
 }
 
+/** Request body for creating a tenant. */
+export interface NewTenant {
+  id: TenantId;
+  /** Display name. The ID by default. */
+  name?: TenantName;
+  /** Empty by default. */
+  note?: TenantNote;
+}
+
 /** Request body for running a turn. The fields are those of the message `run_turn`. */
 export interface NewTurn {
   /** Text of the prompt. */
@@ -3136,6 +3183,12 @@ export interface OmittedParts {
   count: Count;
 }
 
+/** Authority of the caller above tenants. */
+export interface OperatorStatus {
+  /** Whether the caller can use the endpoints for operators. */
+  isOperator: boolean;
+}
+
 /** ID of an answer that can be chosen. Unique within the question or permission request. */
 export type OptionId = string;
 
@@ -3147,6 +3200,14 @@ export type OptionValue = string;
  * 100 runs have not ended.
  */
 export type OverlapPolicy = "skip" | "queue" | "allow";
+
+/** Link by which the first member joins a tenant as its owner. */
+export interface OwnerInvitation {
+  /** URL to pass on. It works once. */
+  link: string;
+  /** Time at which the link stops working. */
+  expiresAt: Instant;
+}
 
 /** An operation of a JSON Patch (RFC 6902). */
 export interface PatchOperation {
@@ -3335,6 +3396,14 @@ export type Prompt = string;
  * `{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.
  */
 export type PromptTemplate = string;
+
+/** Progress of a purge. */
+export interface PurgeProgress {
+  /** Name of the step that is running, for example `sessions`. New versions of the gateway add steps. */
+  step: string;
+  /** Reason for which the last attempt of the step failed. The gateway repeats it. Absent if it did not fail. */
+  error?: string;
+}
 
 /** Answer that a notification offers as a button. */
 export interface PushChoice {
@@ -4727,11 +4796,72 @@ export interface SubscribeRoom {
   events: RoomSubscriptions;
 }
 
+/** A tenant as operators see it. It contains nothing that the tenant's people or agents wrote. */
+export interface Tenant {
+  id: TenantId;
+  /** Display name. It is the ID until an operator changes it, and from the beginning of a purge. */
+  name: TenantName;
+  /** Empty if there is none. */
+  note: TenantNote;
+  state: TenantState;
+  /** Names of the flags that are on for the tenant. */
+  flags: FlagName[];
+  /** For a purged tenant, the data that was removed. Absent if the tenant's database cannot be read. */
+  totals?: TenantTotals;
+  /** Present while the state is `purging`. */
+  purge?: PurgeProgress;
+  /** Time at which the tenant was created, or first used. */
+  createdAt: Instant;
+  /** Time at which the tenant got its state. */
+  stateChangedAt: Instant;
+}
+
 /**
  * Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other
  * characters fails with `AUTH_FAILED`.
  */
 export type TenantId = string;
+
+/** Display name of a tenant. It has no control characters, and no white space at its ends. */
+export type TenantName = string;
+
+/** Text about a tenant that only operators see, for example the reason of a suspension. */
+export type TenantNote = string;
+
+/** A page of tenants, ordered by ID. */
+export interface TenantPage {
+  /** Items of this page. */
+  items: Tenant[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Request body for changing a tenant. Omitted fields stay unchanged. */
+export interface TenantPatch {
+  name?: TenantName;
+  note?: TenantNote;
+}
+
+/** Request body for purging a tenant. */
+export interface TenantPurge {
+  /** The current name of the tenant, as a confirmation. */
+  name: TenantName;
+}
+
+/** State of a tenant. */
+export type TenantState = "active" | "suspended" | "archived" | "purging" | "purged";
+
+/** Numbers about the data of a tenant. */
+export interface TenantTotals {
+  /** Number of members. */
+  members: Count;
+  /** Number of sessions, including archived ones. */
+  sessions: Count;
+  /** Number of uploaded files. */
+  files: Count;
+  /** Size of the uploaded files in bytes. */
+  fileBytes: Count;
+}
 
 /** Reference to a terminal. `terminal.stream` events carry its output. */
 export interface TerminalBlock {

@@ -75,6 +75,7 @@ from .types import (
     DevicePage,
     DurableEvent,
     EmailAddress,
+    EnabledFlags,
     EntryOrder,
     EntryTypePrefixes,
     Epoch,
@@ -91,6 +92,8 @@ from .types import (
     FilePage,
     FileUsage,
     FileVersion,
+    Flag,
+    FlagSet,
     GitReference,
     GithubBranch,
     GithubBranchPage,
@@ -143,9 +146,11 @@ from .types import (
     NotificationChannels,
     NotificationSettings,
     NotificationTestResult,
+    OperatorStatus,
     OptionId,
     OptionValue,
     OverlapPolicy,
+    OwnerInvitation,
     Permission,
     PlannedRuns,
     Preferences,
@@ -210,6 +215,12 @@ from .types import (
     SkillPage,
     SpendingLimits,
     StepName,
+    Tenant,
+    TenantId,
+    TenantName,
+    TenantNote,
+    TenantPage,
+    TenantState,
     TimeZone,
     TimeoutMinutes,
     TransferProblem,
@@ -5606,6 +5617,404 @@ class WebhooksOperations:
         return body
 
 
+class TenantsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        state: Optional[TenantState] = None,
+    ) -> TenantPage:
+        """Lists the tenants, including those that a token has created.
+
+        `GET /api/v1/tenants`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - state: State of the tenants. All by default.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "state": state,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TenantPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        state: Optional[TenantState] = None,
+    ) -> AsyncIterator[Tenant]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/tenants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "state": state,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def create(
+        self,
+        *,
+        id: TenantId,
+        idempotency_key: Optional[str] = None,
+        name: Optional[TenantName] = None,
+        note: Optional[TenantNote] = None,
+    ) -> Versioned[Tenant]:
+        """Creates a tenant without members. Fails with `CONFLICT` if a tenant has or had the ID, in whatever case.
+
+        `POST /api/v1/tenants`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - name: Display name. The ID by default.
+        - note: Empty by default.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            body=gathered(
+                {
+                    "id": id,
+                },
+                {
+                    "name": name,
+                    "note": note,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read(
+        self,
+        *,
+        tenant_id: TenantId,
+    ) -> Versioned[Tenant]:
+        """Returns a tenant. Its `ETag` changes with its name, note and state.
+
+        `GET /api/v1/tenants/{tenantId}`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def update(
+        self,
+        *,
+        tenant_id: TenantId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[TenantName] = None,
+        note: Optional[TenantNote] = None,
+    ) -> Versioned[Tenant]:
+        """Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge.
+
+        `PATCH /api/v1/tenants/{tenantId}`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "note": note,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def invite(
+        self,
+        *,
+        tenant_id: TenantId,
+    ) -> OwnerInvitation:
+        """Creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide
+        themselves who joins, or if it is not active.
+
+        `POST /api/v1/tenants/{tenantId}/invitation`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/invitation",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: OwnerInvitation = answer.body
+        return body
+
+    async def suspend(
+        self,
+        *,
+        tenant_id: TenantId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Tenant]:
+        """Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
+        queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+
+        `POST /api/v1/tenants/{tenantId}/suspend`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/suspend",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def resume(
+        self,
+        *,
+        tenant_id: TenantId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Tenant]:
+        """Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge.
+
+        `POST /api/v1/tenants/{tenantId}/resume`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/resume",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def archive(
+        self,
+        *,
+        tenant_id: TenantId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Tenant]:
+        """Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+        purge.
+
+        `POST /api/v1/tenants/{tenantId}/archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/archive",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def purge(
+        self,
+        *,
+        tenant_id: TenantId,
+        name: TenantName,
+        idempotency_key: Optional[str] = None,
+    ) -> Tenant:
+        """Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+        with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
+        the caller's token.
+
+        `POST /api/v1/tenants/{tenantId}/purge`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - name: The current name of the tenant, as a confirmation.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/purge",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            body={
+                "name": name,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: Tenant = answer.body
+        return body
+
+    async def read_operator_status(self) -> OperatorStatus:
+        """Returns whether the caller is an operator.
+
+        `GET /api/v1/me/operator`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/operator",
+        )
+        answer = await self._requester.request(request)
+        body: OperatorStatus = answer.body
+        return body
+
+
+class FlagsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read(self) -> Versioned[FlagSet]:
+        """Returns all flags.
+
+        `GET /api/v1/flags`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/flags",
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def write(
+        self,
+        *,
+        flags: Sequence[Flag],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[FlagSet]:
+        """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
+        the same name, or if a flag is both on and off for a tenant.
+
+        `PUT /api/v1/flags`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - flags: Flags with different names. Responses order them by name.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/flags",
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body={
+                "flags": flags,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read_enabled(self) -> EnabledFlags:
+        """Returns the flags that are on for the caller's tenant.
+
+        `GET /api/v1/me/flags`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/flags",
+        )
+        answer = await self._requester.request(request)
+        body: EnabledFlags = answer.body
+        return body
+
+
 class BillingOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -7475,6 +7884,8 @@ class GatewayOperations:
         self.invitations = InvitationsOperations(requester)
         self.integrations = IntegrationsOperations(requester)
         self.webhooks = WebhooksOperations(requester)
+        self.tenants = TenantsOperations(requester)
+        self.flags = FlagsOperations(requester)
         self.billing = BillingOperations(requester)
         self.automations = AutomationsOperations(requester)
         self.automation_runs = AutomationRunsOperations(requester)

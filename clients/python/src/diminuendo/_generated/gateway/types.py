@@ -2708,6 +2708,17 @@ DurableEvent: TypeAlias = Union[
 EmailAddress: TypeAlias = str
 """Email address."""
 
+FlagName: TypeAlias = str
+"""Name of a flag, for example `new-editor`."""
+
+
+class EnabledFlags(TypedDict):
+    """Flags that are on for a tenant."""
+
+    flags: list[FlagName]
+    """Names of the flags in alphabetical order."""
+
+
 EncryptionKeyId: TypeAlias = str
 """Name of a key that encrypts secrets."""
 
@@ -3042,6 +3053,37 @@ class FileVersion(TypedDict):
     """Path of the file, relative to the workspace."""
     iteration: Iteration
     """Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`."""
+
+
+class Flag(TypedDict):
+    """A switch that is on for a share of the tenants."""
+
+    name: FlagName
+    percentage: float
+    """Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the
+    percentage switches the flag off for none.
+    """
+    description: NotRequired[str]
+    """Purpose of the flag."""
+    onFor: NotRequired[list[TenantId]]
+    """Tenants for which the flag is on, whatever the percentage."""
+    offFor: NotRequired[list[TenantId]]
+    """Tenants for which the flag is off, whatever the percentage."""
+
+
+class FlagSet(TypedDict):
+    """All flags of the gateway."""
+
+    flags: list[Flag]
+    """Flags with different names. Responses order them by name."""
+
+
+class FlagsChanged(TypedDict):
+    """The flags that are on for the caller's tenant have changed. Sent to all connections of the tenant."""
+
+    type: Literal["flags_changed"]
+    flags: list[FlagName]
+    """Names of the flags in alphabetical order."""
 
 
 class Fork(TypedDict):
@@ -4324,6 +4366,23 @@ class NewSignInProvider(TypedDict):
     """Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation."""
 
 
+TenantName: TypeAlias = str
+"""Display name of a tenant. It has no control characters, and no white space at its ends."""
+
+TenantNote: TypeAlias = str
+"""Text about a tenant that only operators see, for example the reason of a suspension."""
+
+
+class NewTenant(TypedDict):
+    """Request body for creating a tenant."""
+
+    id: TenantId
+    name: NotRequired[TenantName]
+    """Display name. The ID by default."""
+    note: NotRequired[TenantNote]
+    """Empty by default."""
+
+
 class NewTurn(TypedDict):
     """Request body for running a turn. The fields are those of the message `run_turn`."""
 
@@ -4420,6 +4479,22 @@ class NotificationTestResult(TypedDict):
 
     recipients: Count
     """Number of recipients that have accepted the notification: of devices for `push`, otherwise 1."""
+
+
+class OperatorStatus(TypedDict):
+    """Authority of the caller above tenants."""
+
+    isOperator: bool
+    """Whether the caller can use the endpoints for operators."""
+
+
+class OwnerInvitation(TypedDict):
+    """Link by which the first member joins a tenant as its owner."""
+
+    link: str
+    """URL to pass on. It works once."""
+    expiresAt: Instant
+    """Time at which the link stops working."""
 
 
 class Ping(TypedDict):
@@ -4528,6 +4603,15 @@ class ProjectPatch(TypedDict):
     """New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[Optional[RepositoryReference]]
     """New repository of new sessions; null for none."""
+
+
+class PurgeProgress(TypedDict):
+    """Progress of a purge."""
+
+    step: str
+    """Name of the step that is running, for example `sessions`. New versions of the gateway add steps."""
+    error: NotRequired[str]
+    """Reason for which the last attempt of the step failed. The gateway repeats it. Absent if it did not fail."""
 
 
 class QueuedTurn(TypedDict):
@@ -5366,6 +5450,73 @@ class SubscribeRoom(TypedDict):
     roomId: RoomAddress
     events: RoomSubscriptions
     """Names of the events to receive from now on."""
+
+
+TenantState: TypeAlias = Literal[
+    "active",
+    "suspended",
+    "archived",
+    "purging",
+    "purged",
+]
+"""State of a tenant."""
+
+
+class TenantTotals(TypedDict):
+    """Numbers about the data of a tenant."""
+
+    members: Count
+    """Number of members."""
+    sessions: Count
+    """Number of sessions, including archived ones."""
+    files: Count
+    """Number of uploaded files."""
+    fileBytes: Count
+    """Size of the uploaded files in bytes."""
+
+
+class Tenant(TypedDict):
+    """A tenant as operators see it. It contains nothing that the tenant's people or agents wrote."""
+
+    id: TenantId
+    name: TenantName
+    """Display name. It is the ID until an operator changes it, and from the beginning of a purge."""
+    note: TenantNote
+    """Empty if there is none."""
+    state: TenantState
+    flags: list[FlagName]
+    """Names of the flags that are on for the tenant."""
+    totals: NotRequired[TenantTotals]
+    """For a purged tenant, the data that was removed. Absent if the tenant's database cannot be read."""
+    purge: NotRequired[PurgeProgress]
+    """Present while the state is `purging`."""
+    createdAt: Instant
+    """Time at which the tenant was created, or first used."""
+    stateChangedAt: Instant
+    """Time at which the tenant got its state."""
+
+
+class TenantPage(TypedDict):
+    """A page of tenants, ordered by ID."""
+
+    items: list[Tenant]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class TenantPatch(TypedDict):
+    """Request body for changing a tenant. Omitted fields stay unchanged."""
+
+    name: NotRequired[TenantName]
+    note: NotRequired[TenantNote]
+
+
+class TenantPurge(TypedDict):
+    """Request body for purging a tenant."""
+
+    name: TenantName
+    """The current name of the tenant, as a confirmation."""
 
 
 class TransferProblem(TypedDict):

@@ -1,0 +1,60 @@
+import { expect, test } from "vitest";
+import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { shareBrowser } from "../../testing/browser.ts";
+import { findings } from "./accessibility.ts";
+import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+
+const browser = shareBrowser();
+
+test("an operator adds a tenant and a flag, purges the tenant, and resumes their own", async () => {
+  const gateway = await startTestGateway();
+  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
+  const dialog = page.getByRole("dialog");
+  const press = (name: string) => dialog.getByRole("button", { name, exact: true }).click();
+  const act = async (row: string, name: string) => {
+    await page.getByRole("button", { name: `Actions for ${row}` }).click();
+    await page.getByRole("button", { name, exact: true }).click();
+  };
+  await page.getByRole("link", { name: "Tenants" }).click();
+  await page.getByRole("button", { name: "Add a tenant" }).click();
+  await dialog.getByLabel("ID", { exact: true }).fill("acme");
+  await dialog.getByLabel("Name").fill("Acme <Ltd>");
+  await dialog.getByLabel("Note").fill("Trial until March.");
+  await press("Add a tenant");
+  expect(await dialog.getByLabel("Link for the first owner").inputValue()).toContain("#acme.");
+  await press("Done");
+
+  await page.getByRole("button", { name: "Add a flag" }).click();
+  await dialog.getByLabel("Name").fill("new-editor");
+  await dialog.getByLabel("Always on for").fill("acme");
+  await press("Add a flag");
+  await page.getByText("acme · 0 members · 0 sessions · 0 files · Flags: new-editor").waitFor();
+  await act("Acme <Ltd>", "Suspend");
+  await press("Suspend");
+  await page.getByText(/^Suspended since/).waitFor();
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await findings(page), colorScheme).toEqual([]);
+  }
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+
+  await act("Acme <Ltd>", "Purge");
+  await dialog.getByLabel("Name of the tenant").fill("acme");
+  await press("Purge for good");
+  await dialog.getByText("This is not the name of the tenant.").waitFor();
+  expect(await findings(page)).toEqual([]);
+  await dialog.getByLabel("Name of the tenant").fill("Acme <Ltd>");
+  await press("Purge for good");
+  await page.getByText(/^Purged since/).waitFor();
+  expect(complaints).toEqual([]);
+
+  await act("dev", "Suspend");
+  await press("Suspend");
+  const banner = page.getByText("The tenant is suspended.").first();
+  await banner.waitFor();
+  await page.reload();
+  await banner.waitFor();
+  await act("dev", "Resume");
+  await banner.waitFor({ state: "hidden" });
+});

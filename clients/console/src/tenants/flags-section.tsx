@@ -1,0 +1,142 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Flag } from "../../../typescript/src/index.ts";
+import { ListSection } from "../access/list-section.tsx";
+import { requested } from "../access/requested.ts";
+import { useListed } from "../access/use-access.ts";
+import { rest } from "../gateway/rest.ts";
+import { containsWords } from "../texts/search.ts";
+import { tenantsText as text } from "../texts/tenants.ts";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Field, Form } from "../ui/form.tsx";
+import { Menu } from "../ui/menu.tsx";
+
+/** Dialog that is open. Editing without a flag adds one. */
+type Task = { readonly name: "edit"; readonly flag?: Flag } | { readonly name: "delete"; readonly flag: Flag };
+
+/** The flags of the gateway. */
+export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Element {
+  const flags = useListed(async () => (await rest.flags.read()).body.flags);
+  const [task, setTask] = useState<Task | null>(null);
+  const close = () => setTask(null);
+  /** Replaces one flag, and keeps what other operators have done to the others. */
+  const replace = async (before: Flag | undefined, after: Flag | undefined) => {
+    await requested(async () => {
+      const { body, etag } = await rest.flags.read();
+      const others = body.flags.filter(({ name }) => name !== before?.name);
+      if (others.some(({ name }) => name === after?.name)) throw new Error(text.flagExists);
+      await rest.flags.write({ ifMatch: etag ?? "*", body: { flags: after === undefined ? others : [after, ...others] } });
+    });
+    close();
+    flags.reload();
+    onChanged();
+  };
+  return (
+    <>
+      <ListSection
+        title={text.flags}
+        description={text.flagsWhy}
+        list={flags}
+        empty={text.noFlags}
+        searchLabel={text.findFlag}
+        matches={({ name, description = "" }, search) => containsWords(`${name} ${description}`, search)}
+        action={
+          <button type="button" class="button" onClick={() => setTask({ name: "edit" })}>
+            {text.addFlag}
+          </button>
+        }
+      >
+        {(flag) => <FlagRow key={flag.name} flag={flag} onTask={setTask} />}
+      </ListSection>
+      {task?.name === "edit" && <FlagDialog flag={task.flag} onSave={(flag) => replace(task.flag, flag)} onClose={close} />}
+      {task?.name === "delete" && (
+        <ConfirmDialog
+          title={text.deleteFlag(task.flag.name)}
+          action={text.delete}
+          cancel={text.cancel}
+          isDangerous
+          onConfirm={() => replace(task.flag, undefined)}
+          onClose={close}
+        >
+          <p>{text.deleteFlagWhy}</p>
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}
+
+function FlagRow({ flag, onTask }: { flag: Flag; onTask: (task: Task) => void }): JSX.Element {
+  const { name, percentage, description, onFor, offFor } = flag;
+  const facts = [text.share(percentage), onFor && text.alwaysOn(onFor), offFor && text.alwaysOff(offFor)];
+  return (
+    <div class="setting job">
+      <div class="job-body">
+        <p class="job-name">
+          <span class="mono breakable">{name}</span>
+        </p>
+        {description !== undefined && <p dir="auto">{description}</p>}
+        <p class="soft facts">{facts.filter((fact) => fact !== undefined).join(" · ")}</p>
+      </div>
+      <Menu label={text.actionsFor(name)} icon="more">
+        <button type="button" onClick={() => onTask({ name: "edit", flag })}>
+          {text.edit}
+        </button>
+        <button type="button" onClick={() => onTask({ name: "delete", flag })}>
+          {text.delete}
+        </button>
+      </Menu>
+    </div>
+  );
+}
+
+interface FlagDialogProperties {
+  /** The flag to change; undefined to add one. */
+  readonly flag: Flag | undefined;
+  readonly onSave: (flag: Flag) => Promise<void>;
+  readonly onClose: () => void;
+}
+
+function FlagDialog({ flag, onSave, onClose }: FlagDialogProperties): JSX.Element {
+  const idsIn = (list = "") => list.split(/[\s,;]+/).filter((id) => id !== "");
+  const submit = ({ name = flag?.name ?? "", percentage, description = "", onFor, offFor }: Readonly<Record<string, string>>) =>
+    onSave({ name, percentage: Number(percentage), description: description.trim(), onFor: idsIn(onFor), offFor: idsIn(offFor) });
+  const tenants = { hint: text.tenantsHint, class: "input mono", required: false, autoComplete: "off" };
+  return (
+    <Dialog title={flag === undefined ? text.addFlag : text.editFlag(flag.name)} isForm onClose={onClose}>
+      <Form action={flag === undefined ? text.addFlag : text.save} onSubmit={submit}>
+        {flag === undefined && (
+          <Field
+            label={text.name}
+            hint={text.flagNameHint}
+            name="name"
+            class="input mono"
+            maxLength={64}
+            pattern="[a-z][a-z0-9._\-]*"
+            autoComplete="off"
+          />
+        )}
+        <Field
+          label={text.percentage}
+          hint={text.percentageHint}
+          name="percentage"
+          type="number"
+          min={0}
+          max={100}
+          step="any"
+          defaultValue={String(flag?.percentage ?? 0)}
+        />
+        <Field label={text.onFor} name="onFor" defaultValue={flag?.onFor?.join(" ")} {...tenants} />
+        <Field label={text.offFor} name="offFor" defaultValue={flag?.offFor?.join(" ")} {...tenants} />
+        <Field
+          label={text.description}
+          name="description"
+          required={false}
+          maxLength={2000}
+          defaultValue={flag?.description}
+          autoComplete="off"
+        />
+      </Form>
+    </Dialog>
+  );
+}

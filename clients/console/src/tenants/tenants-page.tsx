@@ -1,0 +1,80 @@
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { OwnerInvitation, Tenant } from "../../../typescript/src/index.ts";
+import { ListSection } from "../access/list-section.tsx";
+import { requested } from "../access/requested.ts";
+import { all, PAGE, useListed } from "../access/use-access.ts";
+import { rest } from "../gateway/rest.ts";
+import { attempt } from "../page/problems.ts";
+import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { text as general } from "../texts/en.ts";
+import { containsWords } from "../texts/search.ts";
+import { tenantsText as text } from "../texts/tenants.ts";
+import { FlagsSection } from "./flags-section.tsx";
+import { LinkDialog, PurgeDialog, StopDialog, TenantDialog } from "./tenant-dialogs.tsx";
+import { type TenantAction, TenantRow } from "./tenant-row.tsx";
+
+/** Dialog that is open. */
+type Task =
+  | { readonly name: "add" }
+  | { readonly name: "edit" | "suspend" | "archive" | "purge"; readonly tenant: Tenant }
+  | { readonly name: "link"; readonly invitation: OwnerInvitation };
+
+/** Interval at which the list is loaded again while a tenant is being purged, in ms. */
+const PURGING_MS = 1000;
+
+/** Tenants and flags, for operators. Needs no connection, so that operators can resume their own tenant. */
+export function TenantsPage(): JSX.Element {
+  const tenants = useListed(() => all(rest.tenants.list({ limit: PAGE })));
+  const [task, setTask] = useState<Task | null>(null);
+  const close = () => setTask(null);
+  useEffect(() => {
+    const timer = tenants.value?.some(({ state }) => state === "purging") ? setTimeout(tenants.reload, PURGING_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [tenants.value]);
+  const done = () => {
+    close();
+    tenants.reload();
+  };
+  const invite = async (tenantId: string) => {
+    setTask({ name: "link", invitation: (await requested(() => rest.tenants.invite({ tenantId }))).body });
+  };
+  const act = (name: TenantAction, tenant: Tenant) => {
+    if (name === "invite") attempt(invite(tenant.id));
+    else if (name === "resume") attempt(requested(() => rest.tenants.resume({ tenantId: tenant.id })).finally(tenants.reload));
+    else setTask({ name, tenant });
+  };
+  const saved = (created?: Tenant) => {
+    done();
+    if (created !== undefined) act("invite", created);
+  };
+  return (
+    <SettingsFrame>
+      <ListSection
+        title={general.tenants}
+        description={text.why}
+        list={tenants}
+        empty={text.none}
+        searchLabel={text.find}
+        matches={({ id, name, note, state }, search) => containsWords(`${id} ${name} ${note} ${text.states[state]}`, search)}
+        action={
+          tenants.value !== null && (
+            <button type="button" class="button primary" onClick={() => setTask({ name: "add" })}>
+              {text.add}
+            </button>
+          )
+        }
+      >
+        {(tenant) => <TenantRow key={tenant.id} tenant={tenant} onAction={(name) => act(name, tenant)} />}
+      </ListSection>
+      {tenants.value !== null && <FlagsSection onChanged={tenants.reload} />}
+      {task?.name === "add" && <TenantDialog tenant={undefined} onDone={saved} onClose={close} />}
+      {task?.name === "edit" && <TenantDialog tenant={task.tenant} onDone={saved} onClose={close} />}
+      {(task?.name === "suspend" || task?.name === "archive") && (
+        <StopDialog action={task.name} tenant={task.tenant} onDone={done} onClose={close} />
+      )}
+      {task?.name === "purge" && <PurgeDialog tenant={task.tenant} onDone={done} onClose={close} />}
+      {task?.name === "link" && <LinkDialog invitation={task.invitation} onClose={close} />}
+    </SettingsFrame>
+  );
+}
