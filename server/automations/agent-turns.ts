@@ -98,7 +98,8 @@ export class AgentTurns {
     for (let attempt = 1; ; attempt++) {
       const clientTurnId = attempt === 1 ? turn.clientTurnId : `${turn.clientTurnId}.${attempt}`;
       const result = await this.#runOnce(session, { ...turn, clientTurnId });
-      if (result.error?.code !== "GATEWAY_RESTARTED" || attempt === ATTEMPTS) return result;
+      const isInterrupted = result.error?.code === "GATEWAY_RESTARTED" || result.error?.code === "SHUTTING_DOWN";
+      if (!isInterrupted || attempt === ATTEMPTS) return result;
     }
   }
 
