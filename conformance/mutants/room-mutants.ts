@@ -39,12 +39,19 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
   onClientFrame({ name: "room-inbox-of-others", rule: "WS-ROOM-8", about: "Lets everybody join an inbox." }, (frame) => [
     frame["type"] === "join_room" && frame["ref"] === "foreign" ? changed(frame, { roomId: "duel" }) : frame,
   ]),
+  onServerFrame(
+    { name: "room-agent-poses-as-user", rule: "WS-ROOM-AGENT-1", about: "Sends answers of agents in a user's name." },
+    (frame) => [frame["type"] === "room_event" && frame["from"] === "agent:scripted" ? changed(frame, { from: "owner" }) : frame],
+  ),
+  onServerFrame({ name: "room-agent-answers-itself", rule: "WS-ROOM-AGENT-2", about: "Lets an agent answer its own event." }, (frame) =>
+    frame["type"] === "room_event" && frame["from"] === "agent:scripted"
+      ? [frame, changed(frame, { seq: Number(frame["seq"]) + 1 })]
+      : [frame],
+  ),
   creating({ name: "room-always-public", rule: "REST-ROOM-1", about: "Shows private rooms to all members." }, '"private"', '"public"'),
   onHttp({ name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." }, () => ({
     answer: ({ method, path }, answer) =>
-      method === "DELETE" && path.startsWith("/api/v1/rooms/") && answer.status === 403
-        ? { status: 204, headers: {}, body: "" }
-        : answer,
+      method === "DELETE" && path.startsWith("/api/v1/rooms/") && answer.status === 403 ? { status: 204, headers: {}, body: "" } : answer,
   })),
   onHttp({ name: "room-stream-starts-live", rule: "REST-ROOM-3", about: "Ignores Last-Event-ID." }, () => ({
     request: (request) => (request.path.startsWith("/api/v1/rooms/") ? withoutHeader(request, "last-event-id") : request),

@@ -38,7 +38,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
       holds: "agents that start by a clock, an event or a call",
       uses: ["configuration", "journal", "notifications", "people"],
     },
-    { name: "rooms", holds: "realtime rooms for people's own applications", uses: ["configuration", "people"] },
+    { name: "rooms", holds: "realtime rooms for people's own applications", uses: ["automations", "configuration", "people"] },
     { name: "search", holds: "the search index of a tenant, and searches in it", uses: ["configuration", "skills"] },
     { name: "tenants", holds: "tenants and flags, as operators manage them", uses: ["people"] },
     { name: "transfer", holds: "exports and imports", uses: ["automations", "configuration", "people", "rooms", "skills"] },

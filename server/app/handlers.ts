@@ -155,7 +155,7 @@ export function createOperations(
       rotation: new TenantsRotation({ rotation: services.keyRotation, storage, operators: services.operators, sessions: directory }),
     }),
     tenantSettings: new SettingsOperations(store),
-    rooms: new RoomsOperations({ directory: services.rooms, streams, access, catalogue }),
+    rooms: new RoomsOperations({ directory: services.rooms, agents: services.roomAgents, streams, access, catalogue }),
     projects: new ProjectsOperations({ store, catalogue, now }),
     billing: new BillingOperations({
       storage,

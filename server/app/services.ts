@@ -30,6 +30,7 @@ import { MembershipIndex } from "../platform/membership-index.ts";
 import { OperatorAuthority } from "../platform/operator-authority.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import type { RoleGrant } from "../request/role-grant.ts";
+import type { RoomAgents } from "../rooms/agents/room-agents.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { SearchService } from "../search/search-service.ts";
 import { EncryptionKeys } from "../security/encryption-keys.ts";
@@ -49,6 +50,7 @@ import type { Core } from "./core.ts";
 import { createUploadedFiles, type UploadedFiles } from "./files.ts";
 import { createIntegrations, type Integrations } from "./integrations.ts";
 import { createNotifications, type Notifications } from "./notifications.ts";
+import { createRoomAgents } from "./room-agents.ts";
 import { createRooms } from "./rooms.ts";
 import type { SessionParts } from "./session-parts.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
@@ -92,6 +94,7 @@ export interface Services {
   skills: SkillsService;
   rooms: RoomDirectory;
   search: SearchService;
+  roomAgents: RoomAgents;
   webhooks: WebhooksOperations;
   automations: Automations;
   transfers: Transfers;
@@ -215,6 +218,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     skills,
     search,
     rooms,
+    roomAgents: createRoomAgents(core, parts, { rooms, jobs, members, sessions, turns }),
     webhooks: createWebhooks(core, jobs, readers, secrets),
     automations,
     transfers: createTransfers(core, parts, { jobs, automations, configStore, members, roles, rooms, skills }),

@@ -1,7 +1,7 @@
 import type { AutomationReport } from "../../generated/gateway/types.ts";
 
 /** Answer by which agents say that there is nothing to report. */
-const NOTHING = "NOTHING_TO_REPORT";
+export const NOTHING = "NOTHING_TO_REPORT";
 const RULE = `If there is nothing that somebody has to know, answer only with ${NOTHING}.`;
 
 /** Returns the prompt of the agent whose answer is reported. */

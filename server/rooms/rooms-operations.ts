@@ -8,6 +8,7 @@ import { etagOf } from "../request/etag.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { paginate } from "../request/paging.ts";
 import { type EventStreams, SSE_TYPE } from "../sessions/event-streams.ts";
+import type { RoomAgents } from "./agents/room-agents.ts";
 import type { RoomChanges } from "./room-changes.ts";
 import type { RoomDirectory } from "./room-directory.ts";
 import { withGatewayErrors } from "./room-errors.ts";
@@ -20,6 +21,7 @@ import type { TenantRooms } from "./tenant-rooms.ts";
 
 export interface RoomsOperationsOptions {
   readonly directory: RoomDirectory;
+  readonly agents: Pick<RoomAgents, "states">;
   readonly streams: EventStreams;
   readonly access: OpenAccess;
   readonly catalogue: Pick<AgentCatalogue, "check">;
@@ -70,9 +72,11 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
   }
 
   participants({ roomId, ...request }: rest.RoomsParticipantsInput, call: Call) {
-    return this.#in(call, async ({ rooms }) => {
-      const room = rooms.find(roomId, userOf(call.membership));
-      return { status: 200, body: { ...pageById(room.participants(), ({ userId }) => userId, request), size: room.size } } as const;
+    return this.#in(call, async (tenant) => {
+      const room = tenant.rooms.find(roomId, userOf(call.membership));
+      const page = { ...pageById(room.participants(), ({ userId }) => userId, request), size: room.size };
+      const agents = await this.#options.agents.states(tenant, room);
+      return { status: 200, body: agents.length === 0 ? page : { ...page, agents } } as const;
     });
   }
 

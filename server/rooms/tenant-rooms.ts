@@ -84,7 +84,7 @@ export class TenantRooms {
       const isLive = isInbox(roomId) ? await this.hasUser(ownerOf(roomId)) : live.has(logId);
       if (isLive || stored.has(logId)) {
         if (orphanedAt !== null) await this.logs.markOrphaned(logId, null);
-        if (isLive && isUnpruned === 1) await this.rooms.prune(roomId);
+        if (isLive && isUnpruned === 1) await this.#prune(roomId);
       } else if (orphanedAt === null) await this.logs.markOrphaned(logId, now());
       else if (now() - orphanedAt >= ORPHAN_MS) await this.logs.delete(logId);
     }
@@ -94,5 +94,12 @@ export class TenantRooms {
   async close(): Promise<void> {
     this.stored.close();
     await this.rooms.close();
+  }
+
+  /** Removes the old events of a room. With agents it is left to retention: they first read what a crash has left unanswered. */
+  async #prune(roomId: string): Promise<void> {
+    const room = isInbox(roomId) ? undefined : this.rooms.get(roomId);
+    if (room === undefined || this.resourceOf(room).agents.length === 0) await this.rooms.prune(roomId);
+    else room.channel.unpruned.since ??= performance.now();
   }
 }

@@ -1,6 +1,7 @@
 import { AUTOMATION_TABLES } from "./tables/automations.ts";
 import { JOB_TABLES } from "./tables/jobs.ts";
 import { NOTIFICATION_TABLES } from "./tables/notifications.ts";
+import { ROOM_AGENT_TABLES } from "./tables/room-agents.ts";
 import { TENANT_TABLES } from "./tables/tenants.ts";
 import { TRANSFER_TABLES } from "./tables/transfers.ts";
 import { UPLOAD_TABLES } from "./tables/uploads.ts";
@@ -387,7 +388,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   ) STRICT, WITHOUT ROWID;
   `,
   [JOB_TABLES, AUTOMATION_TABLES, WEBHOOK_TABLES, NOTIFICATION_TABLES].join("\n"),
-  [UPLOAD_TABLES, TRANSFER_TABLES].join("\n"),
+  [UPLOAD_TABLES, TRANSFER_TABLES, ROOM_AGENT_TABLES].join("\n"),
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -224,6 +224,15 @@ enum Limit {
   /** Maximum number of people in a room whose IDs are sent to its clients. */
   @unit("people") roomNamedPeople: 200,
 
+  /** Maximum number of events that wait for the next turn of an agent in a room. Older ones are dropped. */
+  @unit("events") roomAgentEvents: 50,
+
+  /** Minimum time between the starts of two turns of an agent in a room. */
+  @unit("ms") roomAgentInterval: 1000,
+
+  /** Time after which the turn of an agent in a room is stopped. */
+  @unit("ms") roomAgentTurn: 600000,
+
   /** Maximum number of roles of a tenant's own. */
   @unit("roles") ownRoles: 100,
 

@@ -39,8 +39,9 @@ model RoomSubscriptions is RoomEventFilter[];
 @pattern("^[ -~]*$")
 scalar ClientEventId extends string;
 
-/** A person in a room, counted once whatever the number of connections. */
+/** A person in a room, counted once whatever the number of connections, or an agent of the room. */
 model RoomParticipant {
+  /** ID of the user, or `agent:` and an agent type. */
   userId: UserId;
 }
 
@@ -176,7 +177,7 @@ model RoomJoined {
   /** Names of the events that the connection receives. */
   events: RoomSubscriptions;
 
-  /** People in the room, including the caller; at most `roomNamedPeople`. `room.size` is their full number. */
+  /** People and agents in the room, including the caller; at most `roomNamedPeople`. `room.size` is the full number of people. */
   participants: RoomParticipant[];
 
   /** Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`. */

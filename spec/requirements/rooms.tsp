@@ -28,6 +28,12 @@ enum RoomRules {
 
   /** Only its owner can join an inbox. */
   `WS-ROOM-8`,
+
+  /** An agent of a room is among its participants, and answers an event of its filter with an event from `agent:` and its type. */
+  `WS-ROOM-AGENT-1`,
+
+  /** An event of an agent starts no turn of any agent. */
+  `WS-ROOM-AGENT-2`,
 }
 
 /** Rooms over REST. */

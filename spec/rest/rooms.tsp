@@ -75,10 +75,10 @@ model RoomAgent {
   @maxItems(20)
   events: RoomEventFilter[];
 
-  /** Name of the event that contains an answer. The room has to accept it. */
+  /** Name of the event that contains an answer. The room has to accept it, with data that has only a `text`. */
   answerEvent: RoomEventName;
 
-  /** Text that the agent receives before the first event. */
+  /** Text that the agent receives in each turn, before the events. */
   @maxLength(10000)
   instructions?: string;
 }
@@ -222,12 +222,44 @@ model RoomSummary {
 /** A page of rooms, sorted by ID. */
 model RoomPage is Page<RoomSummary>;
 
-/** A page of the people in a room, sorted by ID. */
+/** Failure of an agent in a room. */
+model RoomAgentError {
+  /** Code of the error. */
+  code: ErrorCode;
+
+  /** Description for people. */
+  message: string;
+
+  /** Time of the failure. */
+  at: Instant;
+}
+
+/** State of an agent in a room. */
+model RoomAgentState {
+  agentType: AgentType;
+
+  /** Whether it is answering. */
+  working: boolean;
+
+  /** Number of events that wait for its next turn. */
+  waitingEvents: Count;
+
+  /** Session in which it works. Absent before its first turn. */
+  sessionId?: SessionId;
+
+  /** Reason why its last turn has led to no answer. Absent if that turn has not failed. */
+  error?: RoomAgentError;
+}
+
+/** A page of the people and agents in a room, sorted by ID. */
 model RoomParticipantPage {
   ...Page<RoomParticipant>;
 
-  /** Number of people in the room. */
+  /** Number of people in the room. Agents do not count. */
   size: Count;
+
+  /** State of all agents of the room. Absent if it has none. */
+  agents?: RoomAgentState[];
 }
 
 /** A page of the events of a room. */
@@ -335,7 +367,7 @@ interface Rooms {
   @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
   uninvite(@path roomId: RoomId, @path userId: UserId): Deleted | Problem;
 
-  /** Lists the people who are in a room, sorted by ID. */
+  /** Lists the people and agents who are in a room, sorted by ID. */
   @get
   @route("/{roomId}/participants")
   @permission(Permission.roomRead)

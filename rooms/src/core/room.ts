@@ -5,6 +5,7 @@ import type { RoomDefinition } from "./definitions.ts";
 import { EventIntake } from "./event-intake.ts";
 import type { History } from "./history.ts";
 import type { HookRunner } from "./hook-runner.ts";
+import { NAMED_PEOPLE } from "./limits.ts";
 import { People } from "./people.ts";
 import { RoomError } from "./room-error.ts";
 import type { Notice, Participant } from "./wire.ts";
@@ -28,6 +29,7 @@ export class Room {
   #definition: RoomDefinition;
   readonly #people = new People((change) => this.announce({ type: "presence", roomId: this.id, ...change }));
   readonly #clients = new Set<Client>();
+  #residents: readonly Participant[] = [];
   #isDeleted = false;
 
   constructor(definition: RoomDefinition, logId: string, parts: RoomParts) {
@@ -58,9 +60,19 @@ export class Room {
     return isInbox(this.id);
   }
 
-  /** Returns the people in it, each once. */
+  /** Returns the people in it, each once, and then its residents. */
   participants(): Participant[] {
-    return this.#people.list();
+    return this.#people.list().concat(this.#residents);
+  }
+
+  /** Sets the participants that are there without a connection, such as agents, and announces a change. They do not count as people. */
+  setResidents(residents: readonly Participant[]): void {
+    const lacking = (others: readonly Participant[]) => (one: Participant) => !others.some(({ userId }) => userId === one.userId);
+    const joined = residents.filter(lacking(this.#residents));
+    const left = this.#residents.filter(lacking(residents));
+    this.#residents = residents;
+    const isNamed = joined.length + left.length > 0 && this.size <= NAMED_PEOPLE;
+    if (isNamed) this.announce({ type: "presence", roomId: this.id, size: this.size, joined, left });
   }
 
   has(userId: string): boolean {

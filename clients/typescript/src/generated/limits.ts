@@ -5,6 +5,8 @@ export const LIMITS = {
   frameBytes: 16777216,
   /** Maximum number of messages on a connection within `messageWindow`, including `ping`. In messages. */
   messagesPerWindow: 60,
+  /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
+  triggersPerWindow: 600,
   /** Length of the sliding window for `messagesPerWindow` and `acpSessionCallsPerWindow`. In ms. */
   messageWindow: 10000,
   /** Interval between heartbeats. In ms. */

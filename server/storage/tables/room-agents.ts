@@ -1,0 +1,27 @@
+/** Table of the agents in rooms, in the registry of a tenant. */
+export const ROOM_AGENT_TABLES = `
+  -- Progress of an agent in a room. The definition of the room decides which agents it has.
+  CREATE TABLE room_agents (
+    -- Of the room. A room that is deleted and created again has another log.
+    log_id TEXT NOT NULL,
+    agent_type TEXT NOT NULL,
+    -- The log of this epoch was read up to read_seq, for the events with these names, as JSON.
+    epoch TEXT NOT NULL,
+    read_seq INTEGER NOT NULL,
+    names TEXT NOT NULL,
+    -- Events that wait for the next turn, as JSON.
+    backlog TEXT NOT NULL,
+    -- Number of turns that were begun.
+    turns INTEGER NOT NULL DEFAULT 0,
+    -- Start of the last turn.
+    turn_at INTEGER NOT NULL DEFAULT 0,
+    -- Job of the turn that has not ended, with its events as JSON; null if there is none.
+    turn_job TEXT,
+    turn_events TEXT,
+    -- Session of the agent, and the user for whom it was created; null before the first turn.
+    session_id TEXT,
+    session_user TEXT,
+    -- Failure of the last turn, as JSON; null if it has not failed.
+    error TEXT,
+    PRIMARY KEY (log_id, agent_type)
+  ) STRICT;`;
