@@ -10,7 +10,7 @@ import { underBanner } from "./emit/source-file.ts";
 const FOLDER = "clients/typescript/src/generated";
 
 /** Limits that the client checks or uses itself. Others are omitted to keep the SDK small. */
-const CLIENT_LIMITS = ["frameBytes", "messagesPerWindow", "messageWindow", "heartbeatInterval", "acpFrameBytes"];
+const CLIENT_LIMITS = ["frameBytes", "messagesPerWindow", "triggersPerWindow", "messageWindow", "heartbeatInterval", "acpFrameBytes"];
 
 /** Types of data that other types do not refer to: in errors, and in the journal's entries. */
 const DATA_TYPES = ["AcpErrorData", "ProblemDetails", "JournalData", "PushMessage", "WebhookNotification"];

@@ -17,6 +17,7 @@ PRINTED = [
     r"And this\nresumed after event \d+, the end of turn [0-9a-f-]{36}\n",
     r"(allowed: .+\ndismissed: .+|dismissed: .+\nallowed: .+)\nturn_complete\n",
     r"Greet waits: permission_requested\n",
+    r"1 message \{'text': 'Hello'\} to 1\n",
     r"\S+ user:\S+ session\.created sessions/[0-9a-f-]{36}\n",
     r"True True\n409 VERSION_CONFLICT\nRenamed\nHello\n\['Renamed'\]\n",
     (

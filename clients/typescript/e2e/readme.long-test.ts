@@ -58,6 +58,7 @@ test("the examples of the READMEs run as they are, and print what they say", asy
     "Hello there\n",
     "",
     "Greet waits: permission_requested\n",
+    "1 message { text: 'Hello' }\n",
     expect.stringMatching(/^echo [1-9]\d*\n$/),
     [
       "0 preferences",

@@ -36,6 +36,7 @@ test("an application with the client alone has nothing of the configuration and 
   expect(modules).toContain("gateway/client.ts");
   expect(modules.filter(isOf("config/"))).toEqual([]);
   expect(modules.filter(isOf("rest/"))).toEqual([]);
+  expect(modules.filter(isOf("rooms/"))).toEqual([]);
   expect(modules).not.toContain("generated/rest-resources.ts");
   expect(bytes).toBeLessThan(MAX_BYTES);
   // A much smaller size means that the bundle is empty.

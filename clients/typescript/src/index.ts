@@ -27,6 +27,8 @@ export { RestClient } from "./rest/rest-client.ts";
 export { RestError, UnexpectedAnswerError } from "./rest/rest-errors.ts";
 export type { RestOptions } from "./rest/rest-transport.ts";
 export type { UploadOptions, UploadSource } from "./rest/upload-file.ts";
+export { JoinedRoom, type JoinRoomOptions, type TriggerOptions } from "./rooms/joined-room.ts";
+export type { RoomEnded, RoomEventMap, RoomItem, RoomReset } from "./rooms/room-stream.ts";
 export type { ConnectingOptions } from "./shared/connection-options.ts";
 export * from "./shared/errors.ts";
 export type { ClientState, StateChange } from "./shared/link.ts";

@@ -17,12 +17,15 @@ from .errors import (
     GatewayError,
     QueueFullError,
     RequestTimeoutError,
+    RoomEndedError,
     SessionEndedError,
     SessionResetError,
     VersionMismatchError,
 )
 from .gateway.activity_watch import ActivityWatch
 from .gateway.client import GatewayClient
+from .gateway.room import JoinedRoom
+from .gateway.room_stream import RoomItem, RoomReset
 from .gateway.session import JoinedSession
 from .gateway.session_cursor import Cursor
 from .gateway.session_log import Ended, Reset, SessionItem
@@ -52,6 +55,7 @@ __all__ = [
     "FileUpload",
     "GatewayClient",
     "GatewayError",
+    "JoinedRoom",
     "JoinedSession",
     "OutcomeUnknownError",
     "QueueFullError",
@@ -59,6 +63,9 @@ __all__ = [
     "Reset",
     "RestClient",
     "RestError",
+    "RoomEndedError",
+    "RoomItem",
+    "RoomReset",
     "ServerSentEvent",
     "SessionEndedError",
     "SessionItem",

@@ -77,3 +77,7 @@ class SessionEndedError(DiminuendoError):
 
 class SessionResetError(DiminuendoError):
     """The session's log was replaced, for example from a backup. Discard everything received from the previous log."""
+
+
+class RoomEndedError(DiminuendoError):
+    """The room was left or deleted before an operation on it."""

@@ -28,6 +28,11 @@ class SleepingProxy:
         # Later connections get their own event.
         self._awake.set()
 
+    def cut(self) -> None:
+        """Closes the open connections."""
+        for link in self._links:
+            link.cancel()
+
     async def __aenter__(self) -> Self:
         self._awake.set()
         self._server = await asyncio.start_server(self._accept, "127.0.0.1", 0)

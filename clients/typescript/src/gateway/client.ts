@@ -35,7 +35,8 @@ export class DiminuendoClient extends GatewayMethods {
   readonly #sessions = new JoinedSessions();
   readonly #listeners = new Listeners<ClientEventMap>();
   readonly #renewal: TokenRenewal;
-  readonly #sessionClient: SessionClient;
+  /** For joined sessions and rooms. */
+  readonly forHandles: SessionClient;
 
   /**
    * Creates a client without connecting it; call `connect`.
@@ -48,7 +49,7 @@ export class DiminuendoClient extends GatewayMethods {
     const { token: source, backoff: delays } = settings;
     this.#calls = new PendingCalls(settings.requestTimeoutMs, settings.maxQueuedCalls);
     this.#renewal = new TokenRenewal(source, (token) => this.authenticate({ token }));
-    this.#sessionClient = {
+    this.forHandles = {
       call: (type, fields, callOptions) => this.#call(type, fields, callOptions),
       getHistory: (fields) => this.getHistory(fields),
       getEvents: (fields) => this.getEvents(fields),
@@ -120,7 +121,7 @@ export class DiminuendoClient extends GatewayMethods {
     const fields = { sessionId, ...(afterSeq === undefined ? {} : { afterSeq }), ...(epoch === undefined ? {} : { epoch }) };
     await this.#call("join_session", fields, {
       onReply: (snapshot) => {
-        const session = new SessionHandle(this.#sessionClient, snapshot);
+        const session = new SessionHandle(this.forHandles, snapshot);
         this.#sessions.add(session);
         joined.push(session);
       },

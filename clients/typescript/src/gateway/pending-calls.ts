@@ -41,6 +41,8 @@ export class PendingCalls {
   #waiting: PendingCall[] = [];
   #send: ((json: string) => void) | null = null;
   #pacer = new Pacer();
+  /** Events for rooms have a rate limit of their own. */
+  #triggerPacer = new Pacer();
   #pacing: ReturnType<typeof setTimeout> | undefined;
   #lastRef = 0;
 
@@ -93,6 +95,7 @@ export class PendingCalls {
   connected(send: (json: string) => void, pacer: Pacer): void {
     this.#send = send;
     this.#pacer = pacer;
+    this.#triggerPacer = new Pacer(LIMITS.triggersPerWindow);
     this.#sendWaiting();
   }
 
@@ -142,7 +145,7 @@ export class PendingCalls {
     while (this.#send !== null) {
       const [call] = this.#waiting;
       if (call === undefined) return;
-      const wait = this.#pacer.admit(performance.now());
+      const wait = (call.type === "trigger" ? this.#triggerPacer : this.#pacer).admit(performance.now());
       if (wait > 0) {
         this.#pacing = setTimeout(() => this.#sendWaiting(), wait);
         return;

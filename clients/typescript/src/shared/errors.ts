@@ -75,3 +75,8 @@ export class SessionEndedError extends Error {
 export class SessionResetError extends Error {
   override readonly name = "SessionResetError";
 }
+
+/** The room was left or deleted before an operation on it. */
+export class RoomEndedError extends Error {
+  override readonly name = "RoomEndedError";
+}

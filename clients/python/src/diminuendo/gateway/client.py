@@ -151,7 +151,7 @@ class GatewayClient(GatewayMethods):
         return self._calls.add(type, fields, is_repeatable=is_repeatable, is_urgent=is_urgent, on_reply=on_reply)
 
     def retry_delay(self, attempt: int) -> float:
-        """For sessions: returns the delay before the next attempt to rejoin."""
+        """For sessions and rooms: returns the delay before the next attempt to rejoin."""
         return backoff(attempt, self._backoff, random.random())
 
     def forget(self, session: JoinedSession) -> bool:

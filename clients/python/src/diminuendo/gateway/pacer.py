@@ -13,7 +13,9 @@ sent.
 class Pacer:
     """Keeps a connection below the gateway's rate limit, so that no message is rejected."""
 
-    def __init__(self) -> None:
+    def __init__(self, most: int = MESSAGES_PER_WINDOW) -> None:
+        """`most` is the maximum number of messages within the gateway's window."""
+        self._most = most
         self._times: deque[float] = deque()
         """Times of the last messages, the oldest first."""
 
@@ -22,7 +24,7 @@ class Pacer:
 
         Returns 0 if the message may be sent now, in which case it is counted; otherwise the time to wait, in seconds.
         """
-        if len(self._times) >= MESSAGES_PER_WINDOW:
+        if len(self._times) >= self._most:
             wait = self._times[0] + MESSAGE_WINDOW / 1000 + MARGIN - now
             if wait > 0:
                 return wait

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._generated.gateway.calls import READS, MessageType
-from .._generated.gateway.limits import FRAME_BYTES
+from .._generated.gateway.limits import FRAME_BYTES, TRIGGERS_PER_WINDOW
 from ..errors import ClosedError, ConnectionLostError, DiminuendoError, GatewayError, QueueFullError, RequestTimeoutError
 from .pacer import Pacer
 
@@ -39,6 +39,8 @@ class PendingCalls:
         self._waiting: deque[_PendingCall] = deque()
         self._send: Callable[[str], None] | None = None
         self._pacer = Pacer()
+        self._trigger_pacer = Pacer()
+        """Events for rooms have a rate limit of their own."""
         self._pacing: asyncio.TimerHandle | None = None
         self._last_ref = 0
 
@@ -94,6 +96,7 @@ class PendingCalls:
         """A connection is open: sends the waiting calls. `pacer` is the rate limit of the connection."""
         self._send = send
         self._pacer = pacer
+        self._trigger_pacer = Pacer(TRIGGERS_PER_WINDOW)
         self._pump()
 
     def disconnected(self) -> None:
@@ -150,7 +153,8 @@ class PendingCalls:
     def _pump(self) -> None:
         self._cancel_pacing()
         while self._send is not None and self._waiting:
-            wait = self._pacer.admit(time.monotonic())
+            pacer = self._trigger_pacer if self._waiting[0].type == "trigger" else self._pacer
+            wait = pacer.admit(time.monotonic())
             if wait > 0:
                 self._pacing = asyncio.get_running_loop().call_later(wait, self._pump)
                 return
