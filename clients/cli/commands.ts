@@ -5,6 +5,7 @@ import { OPERATIONS_COMMANDS } from "./definitions/operations-commands.ts";
 import { PEOPLE_COMMANDS } from "./definitions/people-commands.ts";
 import { REPORTS_COMMANDS } from "./definitions/reports-commands.ts";
 import { RESOURCES_COMMANDS } from "./definitions/resources-commands.ts";
+import { ROOMS_COMMANDS } from "./definitions/rooms-commands.ts";
 import { SESSIONS_COMMANDS } from "./definitions/sessions-commands.ts";
 import { TENANTS_COMMANDS } from "./definitions/tenants-commands.ts";
 import { UPLOADS_COMMANDS } from "./definitions/uploads-commands.ts";
@@ -17,6 +18,7 @@ export const COMMANDS: readonly Command[] = [
   ...PEOPLE_COMMANDS,
   ...RESOURCES_COMMANDS,
   ...BACKGROUND_COMMANDS,
+  ...ROOMS_COMMANDS,
   ...REPORTS_COMMANDS,
   ...TENANTS_COMMANDS,
   ...OPERATIONS_COMMANDS,
