@@ -24,6 +24,9 @@ const PAGES = [
   "/operations",
   "/inbox",
   "/search",
+  "/rooms",
+  "/rooms/*",
+  "/new-room",
 ];
 /** Page of the link of an invitation. */
 const JOIN = "/join";

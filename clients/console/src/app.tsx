@@ -93,6 +93,8 @@ export function App(): JSX.Element {
   );
 }
 
+const loadRooms = async () => (await import("./rooms/rooms-pages.tsx")).RoomsPages;
+
 /** Pages that are loaded when they are opened. */
 const LATER = {
   inbox: async () => (await import("./notifications/inbox-page.tsx")).InboxPage,
@@ -117,6 +119,10 @@ const LATER = {
   automation: async () => (await import("./automations/automation-page.tsx")).AutomationPage,
   "automation-edit": async () => (await import("./automations/automation-editor.tsx")).AutomationEditorPage,
   "automation-run": async () => (await import("./automations/run-page.tsx")).RunPage,
+  rooms: loadRooms,
+  room: loadRooms,
+  "new-room": loadRooms,
+  "room-edit": loadRooms,
   operations: async () => (await import("./operations/operations-page.tsx")).OperationsPage,
 } as const;
 

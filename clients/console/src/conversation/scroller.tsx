@@ -14,9 +14,9 @@ interface ScrollerProperties {
   /** ID of the heading of a turn to move to; null to stay. */
   readonly shown: string | null;
   /** Called when the person comes near the start, or is still there when the content has changed. */
-  readonly onStart: (isMovedUp: boolean) => void;
+  readonly onStart?: (isMovedUp: boolean) => void;
   /** Called when the person leaves the end or returns to it. */
-  readonly onFollow: (isFollowing: boolean) => void;
+  readonly onFollow?: (isFollowing: boolean) => void;
   readonly children: ComponentChildren;
 }
 
@@ -30,7 +30,7 @@ export function Scroller({ label, shown, onStart, onFollow, children }: Scroller
 
   const setFollowing = (isNow: boolean) => {
     isFollowing.current = isNow;
-    onFollow(isNow);
+    onFollow?.(isNow);
   };
   const follow = () => {
     const element = scroller.current;
@@ -63,7 +63,7 @@ export function Scroller({ label, shown, onStart, onFollow, children }: Scroller
     if (scrollTop >= EARLY) return;
     // Browsers keep what is on the screen in place when something is added above it, but not at the very start.
     if (scrollTop === 0) currentTarget.scrollTop = 1;
-    onStart(isMovedUp);
+    onStart?.(isMovedUp);
   };
   const wheel = ({ deltaY, target }: WheelEvent) => {
     if (deltaY < 0 && scrollsUp(target as HTMLElement, scroller.current)) setFollowing(false);

@@ -20,6 +20,8 @@ const ADDRESSES = {
   jobs: "settings/jobs",
   audit: "settings/audit",
   automations: "automations",
+  rooms: "rooms",
+  "new-room": "new-room",
   operations: "operations",
 } as const;
 
@@ -35,6 +37,7 @@ export type Route =
   /** `turnId` is a turn to show instead of the last one. */
   | { readonly page: "conversation" | "changes"; readonly sessionId: string; readonly turnId?: string }
   | { readonly page: "file"; readonly sessionId: string; readonly path: string }
+  | { readonly page: "room" | "room-edit"; readonly roomId: string }
   | { readonly page: "automation"; readonly automationId: string }
   /** A new automation if there is no ID. */
   | { readonly page: "automation-edit"; readonly automationId: string | null }
@@ -49,6 +52,8 @@ export function readPath(path: string): Route {
   if (plain !== undefined) return { page: plain };
   const [first = "", sessionId = "", place = "", ...rest] = address.split("/");
   if (first === "automations" || first === "automation-runs") return readAutomation(address);
+  if (first === "rooms" && sessionId !== "" && rest.length === 0 && (place === "" || place === "edit"))
+    return { page: place === "" ? "room" : "room-edit", roomId: sessionId };
   if (first !== "s" || sessionId === "") return { page: "unknown" };
   if (place === "") return { page: "conversation", sessionId };
   if (place === "turns" && rest.length === 1) return { page: "conversation", sessionId, turnId: rest[0] ?? "" };
@@ -75,6 +80,10 @@ export function pathOf(route: Route): string {
       return `s/${route.sessionId}/changes`;
     case "file":
       return `s/${route.sessionId}/files/${route.path.split("/").map(encodeURIComponent).join("/")}`;
+    case "room":
+      return `rooms/${route.roomId}`;
+    case "room-edit":
+      return `rooms/${route.roomId}/edit`;
     case "automation":
       return `automations/${route.automationId}`;
     case "automation-edit":

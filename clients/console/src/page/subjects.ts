@@ -10,6 +10,8 @@ export function routeAbout(subject: string): Route | null {
       return { page: "automation", automationId: id };
     case "automation-runs":
       return { page: "automation-run", runId: id };
+    case "rooms":
+      return { page: "room", roomId: id };
     case "jobs":
       return { page: "jobs" };
     case "files":

@@ -14,13 +14,15 @@ interface PageFrameProperties {
   readonly back: Route;
   /** Buttons beside the title. */
   readonly actions?: ComponentChildren;
+  /** Whether the content fills the page and scrolls by itself. */
+  readonly isFilled?: boolean;
   readonly children: ComponentChildren;
 }
 
 const loadStepUp = async () => (await import("./step-up-dialog.tsx")).StepUpDialog;
 
 /** Frame of a page below another one, with buttons beside its title. */
-export function PageFrame({ title, subtitle, back, actions, children }: PageFrameProperties): JSX.Element {
+export function PageFrame({ title, subtitle, back, actions, isFilled = false, children }: PageFrameProperties): JSX.Element {
   return (
     <div class="plain-page">
       <header class="page-header frame-header">
@@ -35,10 +37,14 @@ export function PageFrame({ title, subtitle, back, actions, children }: PageFram
         </div>
         {actions}
       </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
-      <div class="scroller" tabIndex={0}>
-        <div class="column settings">{children}</div>
-      </div>
+      {isFilled ? (
+        children
+      ) : (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
+        <div class="scroller" tabIndex={0}>
+          <div class="column settings">{children}</div>
+        </div>
+      )}
       {stepUp.value !== null && <Later load={loadStepUp} properties={stepUp.value} />}
     </div>
   );

@@ -143,6 +143,7 @@ function commands(onShortcuts: () => void): (Entry & { name: string })[] {
   return [
     { key: "new", icon: "plus", name: text.newTask, run: () => open({ page: "home" }) },
     { key: "settings", icon: "settings", name: text.settings, run: () => open({ page: "settings" }) },
+    { key: "rooms", icon: "room", name: text.rooms, run: () => open({ page: "rooms" }) },
     { key: "automations", icon: "schedule", name: text.automations, run: () => open({ page: "automations" }) },
     { key: "operations", icon: "gauge", name: text.operations, run: () => open({ page: "operations" }) },
     { key: "light", icon: "settings", name: text.useTheme(text.themes.light), run: () => prefer({ theme: "light" }) },

@@ -84,6 +84,9 @@ export function ConnectionLine(): JSX.Element {
       <Link to={{ page: "automations" }} class="icon-button" aria-label={text.automations} title={text.automations}>
         <Icon name="schedule" />
       </Link>
+      <Link to={{ page: "rooms" }} class="icon-button" aria-label={text.rooms} title={text.rooms}>
+        <Icon name="room" />
+      </Link>
       <Link to={{ page: "operations" }} class="icon-button" aria-label={text.operations} title={text.operations}>
         <Icon name="gauge" />
       </Link>

@@ -313,6 +313,7 @@ export const text = {
 
   // Operations
   automations: "Automations",
+  rooms: "Rooms",
   lookedIn: (time: string) => `Looked in at ${time}: nothing to report`,
   operations: "Operations",
 } as const;

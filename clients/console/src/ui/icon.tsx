@@ -11,6 +11,7 @@ import Ellipsis from "lucide/dist/esm/icons/ellipsis.mjs";
 import FileText from "lucide/dist/esm/icons/file-text.mjs";
 import Gauge from "lucide/dist/esm/icons/gauge.mjs";
 import Globe from "lucide/dist/esm/icons/globe.mjs";
+import Hash from "lucide/dist/esm/icons/hash.mjs";
 import Inbox from "lucide/dist/esm/icons/inbox.mjs";
 import ListChecks from "lucide/dist/esm/icons/list-checks.mjs";
 import PanelRight from "lucide/dist/esm/icons/panel-right.mjs";
@@ -47,6 +48,7 @@ const ICONS = {
   plan: ListChecks,
   plus: Plus,
   question: CircleHelp,
+  room: Hash,
   schedule: CalendarClock,
   search: Search,
   settings: Settings,

@@ -1,0 +1,19 @@
+import { roomsText as text } from "../texts/rooms.ts";
+
+/** Returns the data that somebody has typed: JSON as it is, and other text as `{ text }`. Pure. @throws Error for broken JSON */
+export function dataOf(typed: string): unknown {
+  const trimmed = typed.trim();
+  if (trimmed === "") return null;
+  try {
+    return JSON.parse(trimmed);
+  } catch (cause) {
+    if (/^[{[]/.test(trimmed)) throw new Error(text.invalidData, { cause });
+    return { text: trimmed };
+  }
+}
+
+/** Returns the text of data that consists of nothing else; otherwise null. Pure. */
+export function textOf(data: unknown): string | null {
+  if (typeof data !== "object" || data === null || !("text" in data) || Object.keys(data).length > 1) return null;
+  return typeof data.text === "string" ? data.text : null;
+}

@@ -1,0 +1,183 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Room } from "../../../typescript/src/index.ts";
+import { requested } from "../access/requested.ts";
+import { useMembers } from "../access/use-access.ts";
+import { identity } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { open } from "../page/router.ts";
+import { PageFrame } from "../shell/page-frame.tsx";
+import { roomsText as text } from "../texts/rooms.ts";
+import { Failure } from "../ui/failure.tsx";
+import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { changesOf, type Draft, draftOf, idOf, NEW_ROOM, settingsOf } from "./draft.ts";
+import { AgentsField, EventsField } from "./part-fields.tsx";
+
+/** Creates a room, or changes one. @param roomId null for a new one */
+export function RoomEditorPage({ roomId }: { roomId: string | null }): JSX.Element {
+  const [attempts, setAttempts] = useState(0);
+  const { value, problem } = useLoaded(async () => (roomId === null ? null : (await rest.rooms.read({ roomId })).body), [attempts]);
+  if (roomId === null || value !== null) return <Editor room={value} />;
+  return (
+    <PageFrame title={text.edit} back={{ page: "room", roomId }}>
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={() => setAttempts(attempts + 1)} />}
+    </PageFrame>
+  );
+}
+
+interface FieldsProperties {
+  readonly draft: Draft;
+  readonly onChange: (changes: Partial<Draft>) => void;
+}
+
+function Editor({ room }: { room: Room | null }): JSX.Element {
+  const [draft, setDraft] = useState(() => (room === null ? NEW_ROOM : draftOf(room)));
+  // A new room exists even if one of its invitations fails.
+  const [stored, setStored] = useState(room);
+  const { run, isBusy, problem } = useAction();
+  const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
+  const back = room === null ? ({ page: "rooms" } as const) : ({ page: "room", roomId: room.id } as const);
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    run(async () => {
+      await requested(() => save(draft, stored, setStored));
+      open({ page: "room", roomId: draft.id }, true);
+    });
+  };
+  return (
+    <PageFrame title={room === null ? text.create : text.editTitle(room.name)} back={back}>
+      <form class="editor" onSubmit={submit}>
+        <NameFields draft={draft} onChange={change} isNew={stored === null} />
+        <AccessFields draft={draft} onChange={change} />
+        <EventsField events={draft.events} onChange={(events) => change({ events })} />
+        <AgentsField agents={draft.agents} firstEvent={draft.events[0]?.name} onChange={(agents) => change({ agents })} />
+        <JoiningFields draft={draft} onChange={change} />
+        <Problem message={problem} />
+        <footer>
+          <button type="submit" class="button primary" disabled={isBusy}>
+            {room === null ? text.add : text.save}
+          </button>
+          <button type="button" class="button" onClick={() => open(back)}>
+            {text.cancel}
+          </button>
+        </footer>
+      </form>
+    </PageFrame>
+  );
+}
+
+/** Stores a room. New members are invited one by one, so that they learn of it. */
+async function save(draft: Draft, room: Room | null, onCreated: (room: Room) => void): Promise<void> {
+  const { id: roomId } = draft;
+  const known = room?.members ?? [];
+  const withoutInvitations = { ...draft, members: known };
+  if (room === null) onCreated((await rest.rooms.create({ body: { id: roomId, ...settingsOf(withoutInvitations) } })).body);
+  for (const userId of draft.members) if (!known.includes(userId)) await rest.rooms.invite({ roomId, userId });
+  if (room === null) return;
+  const body = changesOf(withoutInvitations, room);
+  if (Object.keys(body).length > 0) await rest.rooms.update({ roomId, body });
+  for (const userId of known) if (!draft.members.includes(userId)) await rest.rooms.uninvite({ roomId, userId });
+}
+
+function NameFields({ draft, onChange, isNew }: FieldsProperties & { isNew: boolean }): JSX.Element {
+  const suggests = isNew && draft.id === idOf(draft.name);
+  return (
+    <section>
+      <TextField
+        label={text.name}
+        value={draft.name}
+        onChange={(name) => onChange(suggests ? { name, id: idOf(name) } : { name })}
+        input={{ maxLength: 200, dir: "auto" }}
+      />
+      {isNew && (
+        <TextField
+          label={text.id}
+          hint={text.idHint}
+          value={draft.id}
+          onChange={(id) => onChange({ id })}
+          input={{ maxLength: 64, pattern: "[a-z0-9._\\-]+", autocapitalize: "none", spellcheck: false }}
+        />
+      )}
+      <TextField
+        label={text.description}
+        value={draft.description}
+        onChange={(description) => onChange({ description })}
+        input={{ maxLength: 2000, required: false, dir: "auto" }}
+      />
+    </section>
+  );
+}
+
+function AccessFields({ draft, onChange }: FieldsProperties): JSX.Element {
+  return (
+    <section>
+      <h2>{text.access}</h2>
+      <FieldRow>
+        <Choice
+          label={text.visibility}
+          value={draft.visibility}
+          choices={entriesOf(text.visibilities)}
+          onChange={(visibility) => onChange({ visibility })}
+        />
+        <TextField
+          label={text.maxSize}
+          value={draft.maxSize}
+          onChange={(maxSize) => onChange({ maxSize })}
+          input={{ type: "number", min: 1, max: 1_000_000, required: false, placeholder: text.unlimited }}
+        />
+      </FieldRow>
+      {draft.visibility === "private" && <Invitations draft={draft} onChange={onChange} />}
+    </section>
+  );
+}
+
+function Invitations({ draft: { members: invited }, onChange }: FieldsProperties): JSX.Element {
+  const { value, problem, reload } = useMembers();
+  const others = (value ?? []).filter(({ userId }) => userId !== identity.value?.userId);
+  const names = new Map([
+    ...invited.map((userId) => [userId, userId] as const),
+    ...others.map((each) => [each.userId, each.email || each.userId] as const),
+  ]);
+  const toggle = (userId: string) =>
+    onChange({ members: invited.includes(userId) ? invited.filter((each) => each !== userId) : [...invited, userId] });
+  return (
+    <fieldset class="room-invitations">
+      <legend>{text.invited}</legend>
+      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      {value !== null && names.size === 0 && <p class="soft">{text.nobodyElse}</p>}
+      {[...names]
+        .sort(([, left], [, right]) => left.localeCompare(right))
+        .map(([userId, name]) => (
+          <label key={userId}>
+            <input type="checkbox" checked={invited.includes(userId)} onChange={() => toggle(userId)} /> {name}
+          </label>
+        ))}
+    </fieldset>
+  );
+}
+
+function JoiningFields({ draft, onChange }: FieldsProperties): JSX.Element {
+  return (
+    <details>
+      <summary>{text.onJoining}</summary>
+      <FieldRow>
+        <TextField
+          label={text.subscriptions}
+          hint={text.namesHint}
+          value={draft.subscriptions}
+          onChange={(subscriptions) => onChange({ subscriptions })}
+          input={{ required: false }}
+        />
+        <TextField
+          label={text.joinHistory}
+          value={draft.joinHistory}
+          onChange={(joinHistory) => onChange({ joinHistory })}
+          input={{ type: "number", min: 0, max: 1000, required: false }}
+        />
+      </FieldRow>
+    </details>
+  );
+}

@@ -1,0 +1,165 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummary } from "../../../typescript/src/index.ts";
+import { requested } from "../access/requested.ts";
+import { Markdown } from "../content/markdown.tsx";
+import { Scroller } from "../conversation/scroller.tsx";
+import { identity, may, nameOf } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { open } from "../page/router.ts";
+import { PageFrame } from "../shell/page-frame.tsx";
+import { clockTime } from "../texts/format.ts";
+import { roomsText as text } from "../texts/rooms.ts";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { Failure } from "../ui/failure.tsx";
+import { Link } from "../ui/link.tsx";
+import { memo } from "../ui/memo.ts";
+import { Menu } from "../ui/menu.tsx";
+import { Dot, Skeleton } from "../ui/status.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { textOf } from "./event-data.ts";
+import { SendForm } from "./send-form.tsx";
+import { SHOWN_EVENTS, useAgentStates, useRoom } from "./use-room.ts";
+
+const AGENT = "agent:";
+/** Number of participants that are named. */
+const NAMED = 24;
+/** Number of characters of JSON that are shown of an event. */
+const DATA_LENGTH = 2000;
+
+/** A room with its participants and its events as they happen. */
+export function RoomPage({ roomId }: { roomId: string }): JSX.Element {
+  const [attempt, setAttempt] = useState(0);
+  const { room, events, problem } = useRoom(roomId, attempt);
+  // A room that is full cannot be joined, but it can be changed.
+  const { value: stored } = useLoaded(
+    async () => (problem === null || room !== null ? null : (await rest.rooms.read({ roomId })).body),
+    [problem],
+  );
+  const summary = room?.joined.room ?? stored;
+  const isLive = room !== null && problem === null;
+  const agents = useAgentStates(roomId, isLive && room.participants.some(isAgent));
+  return (
+    <PageFrame
+      title={summary?.name ?? roomId}
+      back={{ page: "rooms" }}
+      subtitle={isLive && <span class="soft cut">{subtitleOf(room)}</span>}
+      actions={summary !== null && <Actions room={summary} />}
+      isFilled
+    >
+      <div class="room-top">
+        {problem !== null && <Failure message={problem} onRetry={() => setAttempt(attempt + 1)} />}
+        {room === null && problem === null && <Skeleton lines={6} />}
+        {isLive && <Participants room={room} agents={agents} />}
+        {agents.map(
+          ({ agentType, error }) =>
+            error !== undefined && (
+              <p key={agentType} class="banner bad" role="alert">
+                {text.failed(agentType, error.message)}
+              </p>
+            ),
+        )}
+      </div>
+      {room !== null && <Events events={events} />}
+      {isLive && may("room:write") && <SendForm room={room} />}
+    </PageFrame>
+  );
+}
+
+function isAgent({ userId }: RoomParticipant): boolean {
+  return userId.startsWith(AGENT);
+}
+
+function subtitleOf({ id, size, joined: { room } }: JoinedRoom): string {
+  return [id, text.people(size, room.maxSize), room.visibility === "private" && text.private, room.description].filter(Boolean).join(" · ");
+}
+
+function Participants({ room, agents }: { room: JoinedRoom; agents: readonly RoomAgentState[] }): JSX.Element {
+  const named = room.participants.toSorted((left, right) => Number(isAgent(right)) - Number(isAgent(left))).slice(0, NAMED);
+  const unnamed = room.size - named.filter((each) => !isAgent(each)).length;
+  return (
+    <ul class="room-people" aria-label={text.participants}>
+      {named.map(({ userId }) => {
+        const { agentType = "", working, sessionId, error } = agents.find((agent) => `${AGENT}${agent.agentType}` === userId) ?? {};
+        return (
+          <li key={userId}>
+            <Dot state={working ? "working" : error === undefined ? "done" : "failed"} />
+            {sessionId === undefined || !may("session:read") ? (
+              <span class="cut">{nameOf(userId)}</span>
+            ) : (
+              <Link to={{ page: "conversation", sessionId }} title={text.sessionOf(agentType)}>
+                {userId}
+              </Link>
+            )}
+            {working && <span class="soft">{text.working}</span>}
+          </li>
+        );
+      })}
+      {unnamed > 0 && <li class="soft">{text.more(unnamed)}</li>}
+    </ul>
+  );
+}
+
+function Events({ events }: { events: readonly RoomEvent[] }): JSX.Element {
+  return (
+    <Scroller label={text.log}>
+      {events.length === 0 && <p class="soft">{text.noEvents}</p>}
+      {events.length >= SHOWN_EVENTS && <p class="soft">{text.newest(SHOWN_EVENTS)}</p>}
+      {events.map((event) => (
+        <EventRow key={event.seq} event={event} />
+      ))}
+    </Scroller>
+  );
+}
+
+const EventRow = memo(({ event: { ts, from, event, data } }: { event: RoomEvent }) => {
+  const written = textOf(data);
+  const json = JSON.stringify(data);
+  return (
+    <article class="room-event">
+      <header>
+        <strong class="cut">{nameOf(from)}</strong>
+        <code>{event}</code>
+        <time class="soft" dateTime={new Date(ts).toISOString()}>
+          {clockTime(ts)}
+        </time>
+      </header>
+      {written !== null && (from.startsWith(AGENT) ? <Markdown text={written} /> : <p dir="auto">{written}</p>)}
+      {written === null && data !== null && <p class="room-data">{json.length > DATA_LENGTH ? `${json.slice(0, DATA_LENGTH)}…` : json}</p>}
+    </article>
+  );
+});
+
+function Actions({ room }: { room: Pick<RoomSummary, "id" | "name" | "predefined" | "createdBy"> }): JSX.Element | null {
+  const { id: roomId, name, predefined, createdBy } = room;
+  const [isDeleting, setDeleting] = useState(false);
+  if (predefined || !may("room:create") || (createdBy !== identity.value?.userId && !may("room:manage"))) return null;
+  const remove = async () => {
+    await requested(() => rest.rooms.delete({ roomId }));
+    open({ page: "rooms" }, true);
+  };
+  return (
+    <>
+      <Link to={{ page: "room-edit", roomId }} class="button">
+        {text.edit}
+      </Link>
+      <Menu label={text.moreActions} icon="more">
+        <button type="button" class="bad" onClick={() => setDeleting(true)}>
+          {text.delete}
+        </button>
+      </Menu>
+      {isDeleting && (
+        <ConfirmDialog
+          title={text.deleteTitle(name)}
+          action={text.delete}
+          cancel={text.cancel}
+          isDangerous
+          onConfirm={remove}
+          onClose={() => setDeleting(false)}
+        >
+          <p>{text.deleteWhy}</p>
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+import type { JSX } from "preact";
+import { useId, useState } from "preact/hooks";
+import type { JoinedRoom } from "../../../typescript/src/index.ts";
+import { requested } from "../access/requested.ts";
+import { roomsText as text } from "../texts/rooms.ts";
+import { TextField } from "../ui/fields.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { dataOf } from "./event-data.ts";
+
+/** Sends an event to a room. */
+export function SendForm({ room }: { room: JoinedRoom }): JSX.Element {
+  const names = room.joined.room.eventNames.filter((name) => name !== "*");
+  const [name, setName] = useState(names[0] ?? "message");
+  const [typed, setTyped] = useState("");
+  const { run, isBusy, problem } = useAction();
+  const list = useId();
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (isBusy) return;
+    run(async () => {
+      await requested(() => room.trigger(name.trim(), dataOf(typed)));
+      // The person may have begun the next one.
+      setTyped((now) => (now.startsWith(typed) ? now.slice(typed.length) : now));
+    });
+  };
+  return (
+    <form class="room-send" aria-label={text.sendTitle} onSubmit={submit}>
+      <Problem message={problem} />
+      <TextField label={text.eventName} value={name} onChange={setName} input={{ list, maxLength: 64, autocapitalize: "none" }} />
+      <datalist id={list}>
+        {names.map((each) => (
+          <option key={each} value={each} />
+        ))}
+      </datalist>
+      <TextField
+        label={text.data}
+        value={typed}
+        onChange={setTyped}
+        input={{ required: false, placeholder: text.dataExample, autocomplete: "off", dir: "auto" }}
+      />
+      <button type="submit" class="button primary">
+        {text.send}
+      </button>
+    </form>
+  );
+}
