@@ -154,6 +154,12 @@ export const LIMITS = {
   roomAbsence: 10000,
   /** Maximum number of people in a room whose IDs are sent to its clients. In people. */
   roomNamedPeople: 200,
+  /** Maximum number of events that wait for the next turn of an agent in a room. Older ones are dropped. In events. */
+  roomAgentEvents: 50,
+  /** Minimum time between the starts of two turns of an agent in a room. In ms. */
+  roomAgentInterval: 1000,
+  /** Time after which the turn of an agent in a room is stopped. In ms. */
+  roomAgentTurn: 600000,
   /** Maximum number of roles of a tenant's own. In roles. */
   ownRoles: 100,
   /** Maximum number of members with spending limits of their own. In members. */

@@ -2500,7 +2500,7 @@ export interface RoomsOperations<Call> {
    */
   readonly uninvite: (input: RoomsUninviteInput, call: Call) => Promise<RoomsUninviteResult>;
 
-  /** Lists the people who are in a room, sorted by ID. */
+  /** Lists the people and agents who are in a room, sorted by ID. */
   readonly participants: (input: RoomsParticipantsInput, call: Call) => Promise<RoomsParticipantsResult>;
 
   /**

@@ -168,6 +168,8 @@ import type {
   RoleDefinitionPage,
   Room,
   RoomAgent,
+  RoomAgentError,
+  RoomAgentState,
   RoomDeleted,
   RoomEvent,
   RoomEventDefinition,
@@ -703,7 +705,9 @@ export function serializeRoom(value: Room): string {
 }
 
 export function serializeRoomParticipantPage(value: RoomParticipantPage): string {
-  return "{\"items\":" + `[${value.items.map(serializeRoomParticipant).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"size\":" + jsonNumber(value.size) + "}";
+  let json = "{\"items\":" + `[${value.items.map(serializeRoomParticipant).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"size\":" + jsonNumber(value.size);
+  if (value.agents !== undefined) json += ",\"agents\":" + `[${value.agents.map(serializeRoomAgentState).join(",")}]`;
+  return json + "}";
 }
 
 export function serializeRoomEventPage(value: RoomEventPage): string {
@@ -1320,6 +1324,13 @@ export function serializeRoomAgent(value: RoomAgent): string {
   return json + "}";
 }
 
+export function serializeRoomAgentState(value: RoomAgentState): string {
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"working\":" + value.working + ",\"waitingEvents\":" + jsonNumber(value.waitingEvents);
+  if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
+  if (value.error !== undefined) json += ",\"error\":" + serializeRoomAgentError(value.error);
+  return json + "}";
+}
+
 export function serializeSkillFile(value: SkillFile): string {
   return "{\"path\":" + JSON.stringify(value.path) + ",\"size\":" + jsonNumber(value.size) + "}";
 }
@@ -1536,6 +1547,10 @@ export function serializeAgentPricing(value: AgentPricing): string {
 
 export function serializeRoomHistory(value: RoomHistory): string {
   return "{\"enabled\":" + value.enabled + ",\"limit\":" + jsonNumber(value.limit) + "}";
+}
+
+export function serializeRoomAgentError(value: RoomAgentError): string {
+  return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + ",\"at\":\"" + value.at + "\"}";
 }
 
 export function serializeMarkedText(value: MarkedText): string {

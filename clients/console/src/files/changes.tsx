@@ -9,7 +9,7 @@ import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { openSession } from "../gateway/open-session.ts";
 import { takeBack } from "../gateway/take-back.ts";
 import { quote } from "../page/drafts.ts";
-import { text } from "../texts/en.ts";
+import { changesText as text } from "../texts/changes.ts";
 import { bytes } from "../texts/format.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";

@@ -11,7 +11,7 @@ import { openSession } from "../gateway/open-session.ts";
 import { announce } from "../page/announce.ts";
 import { now } from "../page/clock.ts";
 import { quote } from "../page/drafts.ts";
-import { text } from "../texts/en.ts";
+import { changesText as text } from "../texts/changes.ts";
 import { ago, bytes } from "../texts/format.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";

@@ -7,7 +7,7 @@ import { open, route } from "../page/router.ts";
 import { queryOf, requestOf } from "../search/filters.ts";
 import { Hit, ICONS, keyOf, routeOf } from "../search/hit.tsx";
 import { useSearch } from "../search/use-search.ts";
-import { text } from "../texts/en.ts";
+import { dialogsText as text } from "../texts/dialogs.ts";
 import { containsWords } from "../texts/search.ts";
 import { searchText } from "../texts/search-page.ts";
 import { Dialog } from "../ui/dialog.tsx";

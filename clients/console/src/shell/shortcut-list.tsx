@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { preferences } from "../page/preferences.ts";
-import { text } from "../texts/en.ts";
+import { dialogsText as text } from "../texts/dialogs.ts";
 import { Dialog } from "../ui/dialog.tsx";
 
 /** All keys and what they do. */

@@ -4,7 +4,7 @@ import { type Grant, grantOf, issuers, leaveToSignIn } from "../gateway/authoriz
 import { enter, isInvited } from "../gateway/enter.ts";
 import { signInRequest } from "../gateway/token.ts";
 import { type Issuer, ROOT } from "../page/root.ts";
-import { text } from "../texts/en.ts";
+import { dialogsText as text } from "../texts/dialogs.ts";
 import { Dialog } from "../ui/dialog.tsx";
 
 /** Asks for a sign-in over the page, which keeps its drafts. */

@@ -1,6 +1,7 @@
 import { number } from "./format.ts";
 
-const count = (value: number, one: string, many: string) => `${number(value)} ${value === 1 ? one : many}`;
+/** Writes a number with the name of what it counts. */
+export const count = (value: number, one: string, many: string) => `${number(value)} ${value === 1 ? one : many}`;
 
 const ROLES = new Map([
   ["owner", "Owner"],
@@ -15,7 +16,7 @@ export function roleName(role: string): string {
   return ROLES.get(role) ?? role;
 }
 
-/** All texts of the console in English. */
+/** General texts of the console in English. */
 export const text = {
   // Sessions and navigation
   sessions: "Sessions",
@@ -193,20 +194,9 @@ export const text = {
   reallyDelete: (name: string) => `Delete “${name}” with its conversation and files? This cannot be undone.`,
 
   // Files
-  changedCount: (files: number) => count(files, "changed file", "changed files"),
-  whichChanges: "Which changes",
-  wholeSession: "Whole session",
-  lastTurn: "Last turn",
-  noChanges: "No file was changed.",
-  showMore: (files: number) => `Show ${count(files, "more file", "more files")}`,
   newFile: "new",
   unchanged: "unchanged",
   emptyFile: "Empty",
-  renamedFrom: (path: string) => `renamed from ${path}`,
-  before: "Before",
-  after: "After",
-  earlierChanges: "Earlier turns of this long session are not loaded yet. They may have changed more files.",
-  loadEarlier: "Load earlier turns",
   earlierFailed: (reason: string) => `Earlier turns were not loaded. ${reason}`,
   tryAgain: "Try again",
   loading: "Loading …",
@@ -215,52 +205,14 @@ export const text = {
   linesRemoved: (lines: number) => `${count(lines, "line", "lines")} removed`,
   hiddenLines: (lines: number) => `${count(lines, "unchanged line", "unchanged lines")}`,
   quoteLine: (line: number) => `Line ${line}: write to the agent about it`,
-  quoteAnyLine: "Click a line number to write to the agent about the line",
-  binaryFile: (size: string) => `This file is not text (${size}).`,
-  tooLarge: (size: string) => `This file is too large to be shown (${size}).`,
-  takeBackTurn: "Take back this turn",
-  restore: "Restore this version",
-  restored: (iteration: number) => `Version ${iteration} is the newest again.`,
-  fileIsDeleted: "This file is deleted. Restore a version to get it back.",
-  versions: "Versions",
   version: (iteration: number) => `v${iteration}`,
-  noVersions: "No version of this file is stored.",
-  whatToShow: "What to show",
-  content: "Content",
-  changedHere: "Changes",
 
   // Search and keyboard
   find: "Find",
-  findAnything: "Sessions, messages, files and commands",
   searchEverything: "Search in messages and files",
   close: "Close",
-  shortcuts: "Keyboard",
-  shortcutsAreOff: "Keys without a modifier are switched off in the settings.",
-  shortcutRows: [
-    [["Ctrl", "K"], "Find sessions, messages, files and commands"],
-    [["/"], "Go to the search field; in the text field, list the agent's commands"],
-    [["N"], "New task"],
-    [["J"], "Next session"],
-    [["K"], "Previous session"],
-    [["Enter"], "Send"],
-    [["Shift", "Enter"], "New line"],
-    [["Ctrl", "Enter"], "Send as the next task while the agent works"],
-    [["1", "…", "9"], "Choose an answer of the open request"],
-    [["Esc", "Esc"], "Stop the turn"],
-    [["Alt", "↑"], "Turn before"],
-    [["Alt", "↓"], "Turn after"],
-    [["?"], "This list"],
-  ] as [keys: string[], effect: string][],
 
   // Sign-in
-  signIn: "Sign in",
-  joinWhy: "You are invited. Sign in to join.",
-  joinedAlready: "I am a member already",
-  signInWith: (issuer: string) => `Sign in with ${issuer}`,
-  token: "Access token",
-  tokenIsKept: "It stays in the memory of this page, and is gone when you reload it.",
-  signInWithToken: "Continue",
-  useToken: "Use an access token",
 
   // Settings
   settings: "Settings",
@@ -271,7 +223,6 @@ export const text = {
   appearance: "Appearance",
   theme: "Theme",
   themes: { system: "System", light: "Light", dark: "Dark" },
-  useTheme: (theme: string) => `Theme: ${theme}`,
   singleKeys: "Single-key shortcuts",
   singleKeysWhy: "Keys without a modifier, such as N for a new task. Press ? to see all.",
   notifications: "Notifications",

@@ -2636,7 +2636,7 @@ export class RoomsRest {
   }
 
   /**
-   * Lists the people who are in a room, sorted by ID.
+   * Lists the people and agents who are in a room, sorted by ID.
    *
    * Requires `room:read`. `GET /api/v1/rooms/{roomId}/participants`.
    */

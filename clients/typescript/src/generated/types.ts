@@ -3788,10 +3788,33 @@ export interface RoomAgent {
   agentType: AgentType;
   /** Names of the events that start a turn; `*` for all. Events of agents start none. */
   events: RoomEventFilter[];
-  /** Name of the event that contains an answer. The room has to accept it. */
+  /** Name of the event that contains an answer. The room has to accept it, with data that has only a `text`. */
   answerEvent: RoomEventName;
-  /** Text that the agent receives before the first event. */
+  /** Text that the agent receives in each turn, before the events. */
   instructions?: string;
+}
+
+/** Failure of an agent in a room. */
+export interface RoomAgentError {
+  /** Code of the error. */
+  code: ErrorCode;
+  /** Description for people. */
+  message: string;
+  /** Time of the failure. */
+  at: Instant;
+}
+
+/** State of an agent in a room. */
+export interface RoomAgentState {
+  agentType: AgentType;
+  /** Whether it is answering. */
+  working: boolean;
+  /** Number of events that wait for its next turn. */
+  waitingEvents: Count;
+  /** Session in which it works. Absent before its first turn. */
+  sessionId?: SessionId;
+  /** Reason why its last turn has led to no answer. Absent if that turn has not failed. */
+  error?: RoomAgentError;
 }
 
 /** Agents that take part in a room. Changing them requires `session:create` and `session:write`. */
@@ -3899,7 +3922,7 @@ export interface RoomJoined {
   resume: "live" | "continued" | "reset";
   /** Names of the events that the connection receives. */
   events: RoomSubscriptions;
-  /** People in the room, including the caller; at most `roomNamedPeople`. `room.size` is their full number. */
+  /** People and agents in the room, including the caller; at most `roomNamedPeople`. `room.size` is the full number of people. */
   participants: RoomParticipant[];
   /** Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`. */
   history?: RoomEvent[];
@@ -3919,19 +3942,22 @@ export interface RoomPage {
   nextCursor: Cursor | null;
 }
 
-/** A person in a room, counted once whatever the number of connections. */
+/** A person in a room, counted once whatever the number of connections, or an agent of the room. */
 export interface RoomParticipant {
+  /** ID of the user, or `agent:` and an agent type. */
   userId: UserId;
 }
 
-/** A page of the people in a room, sorted by ID. */
+/** A page of the people and agents in a room, sorted by ID. */
 export interface RoomParticipantPage {
   /** Items of this page. */
   items: RoomParticipant[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
-  /** Number of people in the room. */
+  /** Number of people in the room. Agents do not count. */
   size: Count;
+  /** State of all agents of the room. Absent if it has none. */
+  agents?: RoomAgentState[];
 }
 
 /** Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole. */

@@ -216,6 +216,15 @@ ROOM_ABSENCE: Final = 10000
 ROOM_NAMED_PEOPLE: Final = 200
 """Maximum number of people in a room whose IDs are sent to its clients. In people."""
 
+ROOM_AGENT_EVENTS: Final = 50
+"""Maximum number of events that wait for the next turn of an agent in a room. Older ones are dropped. In events."""
+
+ROOM_AGENT_INTERVAL: Final = 1000
+"""Minimum time between the starts of two turns of an agent in a room. In ms."""
+
+ROOM_AGENT_TURN: Final = 600000
+"""Time after which the turn of an agent in a room is stopped. In ms."""
+
 OWN_ROLES: Final = 100
 """Maximum number of roles of a tenant's own. In roles."""
 

@@ -3374,7 +3374,7 @@ class RoomsOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
     ) -> RoomParticipantPage:
-        """Lists the people who are in a room, sorted by ID.
+        """Lists the people and agents who are in a room, sorted by ID.
 
         `GET /api/v1/rooms/{roomId}/participants`. Requires `room:read`.
 

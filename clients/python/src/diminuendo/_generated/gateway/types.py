@@ -4277,9 +4277,9 @@ class RoomAgent(TypedDict):
     events: list[RoomEventFilter]
     """Names of the events that start a turn; `*` for all. Events of agents start none."""
     answerEvent: RoomEventName
-    """Name of the event that contains an answer. The room has to accept it."""
+    """Name of the event that contains an answer. The room has to accept it, with data that has only a `text`."""
     instructions: NotRequired[str]
-    """Text that the agent receives before the first event."""
+    """Text that the agent receives in each turn, before the events."""
 
 
 RoomAgents: TypeAlias = list[RoomAgent]
@@ -4813,6 +4813,31 @@ class Room(TypedDict):
     """Time of the last change. Absent for a predefined room."""
 
 
+class RoomAgentError(TypedDict):
+    """Failure of an agent in a room."""
+
+    code: ErrorCode
+    """Code of the error."""
+    message: str
+    """Description for people."""
+    at: Instant
+    """Time of the failure."""
+
+
+class RoomAgentState(TypedDict):
+    """State of an agent in a room."""
+
+    agentType: AgentType
+    working: bool
+    """Whether it is answering."""
+    waitingEvents: Count
+    """Number of events that wait for its next turn."""
+    sessionId: NotRequired[SessionId]
+    """Session in which it works. Absent before its first turn."""
+    error: NotRequired[RoomAgentError]
+    """Reason why its last turn has led to no answer. Absent if that turn has not failed."""
+
+
 class RoomDeleted(TypedDict):
     """A room was deleted, or the caller may not see it any longer. The connection has left it."""
 
@@ -4871,9 +4896,10 @@ class RoomSummary(TypedDict):
 
 
 class RoomParticipant(TypedDict):
-    """A person in a room, counted once whatever the number of connections."""
+    """A person in a room, counted once whatever the number of connections, or an agent of the room."""
 
     userId: UserId
+    """ID of the user, or `agent:` and an agent type."""
 
 
 class RoomJoined(TypedDict):
@@ -4899,7 +4925,7 @@ class RoomJoined(TypedDict):
     events: RoomSubscriptions
     """Names of the events that the connection receives."""
     participants: list[RoomParticipant]
-    """People in the room, including the caller; at most `roomNamedPeople`. `room.size` is their full number."""
+    """People and agents in the room, including the caller; at most `roomNamedPeople`. `room.size` is the full number of people."""
     history: NotRequired[list[RoomEvent]]
     """Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`."""
 
@@ -4914,14 +4940,16 @@ class RoomPage(TypedDict):
 
 
 class RoomParticipantPage(TypedDict):
-    """A page of the people in a room, sorted by ID."""
+    """A page of the people and agents in a room, sorted by ID."""
 
     items: list[RoomParticipant]
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
     size: Count
-    """Number of people in the room."""
+    """Number of people in the room. Agents do not count."""
+    agents: NotRequired[list[RoomAgentState]]
+    """State of all agents of the room. Absent if it has none."""
 
 
 class RoomPatch(TypedDict):
