@@ -12,8 +12,8 @@ export interface StartedGateway {
 }
 
 /** Starts the gateway of a checkout on a free loopback port. */
-export async function startGateway(checkout: string, dataDir: string): Promise<StartedGateway> {
-  const env = { PATH: process.env["PATH"], HOME: process.env["HOME"], PORT: "0", DATA_DIR: dataDir, LOG_LEVEL: "info" };
+export async function startGateway(checkout: string, dataDir: string, variables: Record<string, string> = {}): Promise<StartedGateway> {
+  const env = { PATH: process.env["PATH"], HOME: process.env["HOME"], PORT: "0", DATA_DIR: dataDir, LOG_LEVEL: "info", ...variables };
   const child = spawn(process.execPath, ["server/main.ts"], { cwd: checkout, env, stdio: ["ignore", "pipe", "inherit"] });
   return { url: await addressOf(child), end: (signal) => ended(child, signal) };
 }

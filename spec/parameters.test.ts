@@ -18,6 +18,8 @@ interface Case {
 const VALUES: Record<string, string> = {
   sessionId: "3f2b8c1e-6d4a-4f0b-9a57-2c1d7e8f9a10",
   path: "README.md",
+  roomId: "lobby",
+  userId: "user-1",
   iteration: "3",
   namespace: "tenant:acme/settings",
   key: "plan",

@@ -11,6 +11,8 @@ import { definition, GATEWAY, refName, resolved } from "../../spec/test/gateway-
 type Row = [type: string, fields: string[], reply: string, alsoSent: string[], permission: string | null];
 
 const SESSION = "sessionId uuid";
+const ROOM = "roomId text 1–261 ^([a-z0-9._-]*|inbox:.+)$";
+const ROOM_EVENTS = "≤ 100 of text 1–64 ^(\\*|[A-Za-z0-9._:/-]*)$";
 
 const MESSAGES: Row[] = [
   ["authenticate", ["token text 1–8192"], "authenticated", [], null],
@@ -102,11 +104,21 @@ const MESSAGES: Row[] = [
   ["withdraw_turn", [SESSION, "turnId uuid"], "ack", ["queue.updated → session"], "session:write"],
   ["set_mode", [SESSION, "modeId text 1–256"], "ack", ["settings.updated → session"], "session:write"],
   ["set_option", [SESSION, "optionId text 1–256", "value text 0–4096 | boolean"], "ack", ["settings.updated → session"], "session:write"],
+  ["join_room", [ROOM, "afterSeq? integer 0–", "epoch? text 1–64", `events? ${ROOM_EVENTS}`], "room_joined", [], "room:read"],
+  ["leave_room", [ROOM], "ack", [], "room:read"],
+  ["subscribe_room", [ROOM, `events ${ROOM_EVENTS}`], "ack", [], "room:read"],
+  [
+    "trigger",
+    [ROOM, "event text 1–64 ^[A-Za-z0-9._:/-]*$", "data? any ≤ 65536 bytes", "meta? object ≤ 4096 bytes", "clientEventId? text 1–64 ^[ -~]*$"],
+    "triggered",
+    [],
+    "room:write",
+  ],
 ];
 
-test("there are 29 messages, in the order of the contract", () => {
+test("there are 33 messages, in the order of the contract", () => {
   expect(GATEWAY.messages.map(({ type }) => type)).toEqual(MESSAGES.map(([type]) => type));
-  expect(MESSAGES).toHaveLength(29);
+  expect(MESSAGES).toHaveLength(33);
 });
 
 test.each(MESSAGES)("%s has the fields, limits and defaults of the contract", (type, fields) => {
@@ -182,10 +194,12 @@ function form(schema: JsonSchema): string {
       return `text ${minLength}–${maxLength ?? ""}${pattern ? ` ${pattern}` : ""}`;
     case "integer":
       return `integer ${minimum ?? ""}–${maximum ?? ""}`;
-    case "array":
-      return `≤ ${schema.maxItems} of ${resolved(schema.items ?? {})
-        .anyOf?.map(({ $ref = "" }) => fieldsOf(refName($ref)))
-        .join(" | ")}`;
+    case "array": {
+      const item = resolved(schema.items ?? {});
+      return `≤ ${schema.maxItems} of ${item.anyOf?.map(({ $ref = "" }) => fieldsOf(refName($ref))).join(" | ") ?? form(item)}`;
+    }
+    case undefined:
+      return `any ≤ ${schema["x-max-json-bytes"]} bytes`;
     case "object":
       return schema["x-max-json-bytes"] === undefined ? "object" : `object ≤ ${schema["x-max-json-bytes"]} bytes`;
     default:

@@ -14,7 +14,7 @@ scalar RoomId extends string;
  */
 @minLength(1)
 @maxLength(261)
-@pattern("^([a-z0-9._-]{0,64}|inbox:.+)$")
+@pattern("^([a-z0-9._-]*|inbox:.+)$")
 scalar RoomAddress extends string;
 
 /** Name of an event in a room. */

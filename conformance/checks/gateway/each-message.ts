@@ -32,6 +32,10 @@ const FIELDS: Readonly<Record<string, JsonObject>> = {
   change_queued_turn: { turnId: NO_TURN },
   withdraw_turn: { turnId: NO_TURN },
   set_mode: { modeId: "none" },
+  join_room: { roomId: "no-such-room" },
+  leave_room: { roomId: "no-such-room" },
+  subscribe_room: { roomId: "no-such-room", events: [] },
+  trigger: { roomId: "no-such-room", event: "message" },
   set_option: { optionId: "none", value: true },
 };
 /** Required fields of `manage_members` by action. */
