@@ -4363,8 +4363,8 @@ return errors === 0;
 
 export const JoinRoom = validate48;
 const schema126 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
-const schema128 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]{0,64}|inbox:.+)$"};
-const pattern34 = new RegExp("^([a-z0-9._-]{0,64}|inbox:.+)$", "");
+const schema128 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const pattern34 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
 const schema131 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
 const schema132 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
 const pattern35 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
@@ -4490,7 +4490,7 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern34.test(data2)){
-validate48.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]{0,64}|inbox:.+)$"+"\""}];
+validate48.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
@@ -4661,7 +4661,7 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern34.test(data2)){
-validate51.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]{0,64}|inbox:.+)$"+"\""}];
+validate51.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
@@ -4824,7 +4824,7 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern34.test(data2)){
-validate52.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]{0,64}|inbox:.+)$"+"\""}];
+validate52.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
@@ -4947,7 +4947,7 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern34.test(data2)){
-validate55.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]{0,64}|inbox:.+)$"+"\""}];
+validate55.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {

@@ -14,7 +14,7 @@ const PASSING: [type: string, fields: string][] = [
   ["heartbeat", "ts"],
   ["pong", "ts clientTs?"],
   ["ack", "messageType sessionId? turnId? duplicate? queued? position?"],
-  ["error", "code message messageType? sessionId? retryAfterMs? details?"],
+  ["error", "code message messageType? sessionId? roomId? retryAfterMs? details?"],
   ["server_shutdown", "reason reconnectAfterMs"],
   ["session_list", "sessions nextCursor"],
   ["session_created", "session"],
@@ -38,6 +38,12 @@ const PASSING: [type: string, fields: string][] = [
   ["inbox_item", "itemId kind title text subject sessionId? requestId? runId? createdAt readAt closedAt archivedAt unread"],
   ["inbox_changed", "unread"],
   ["flags_changed", "flags"],
+  ["room_joined", "roomId room epoch lastSeq resume events participants history?"],
+  ["triggered", "roomId seq epoch ts duplicate"],
+  ["room_event", "roomId seq ts event from data meta? clientEventId?"],
+  ["room_synced", "roomId seq"],
+  ["room_presence", "roomId size joined? left?"],
+  ["room_deleted", "roomId"],
 ];
 
 /** `type`, fields beside `sessionId`, `seq`, `ts` and `turnId`, and the turn, of the events of a session's log. */

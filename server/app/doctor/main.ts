@@ -3,6 +3,7 @@ import { type Config, ConfigError, readConfig } from "../../config/environment.t
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
+import { checkRooms } from "./check-rooms.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
 import type { Finding } from "./finding.ts";
 
@@ -30,6 +31,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkPort(config),
     checkIssuers(config),
     checkAgents(config.agentsFile, env),
+    checkRooms(config.roomsFile),
     checkStore(config),
     checkDisk(config.dataDir),
   ]);
