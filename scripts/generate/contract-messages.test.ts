@@ -109,7 +109,13 @@ const MESSAGES: Row[] = [
   ["subscribe_room", [ROOM, `events ${ROOM_EVENTS}`], "ack", [], "room:read"],
   [
     "trigger",
-    [ROOM, "event text 1–64 ^[A-Za-z0-9._:/-]*$", "data? any ≤ 65536 bytes", "meta? object ≤ 4096 bytes", "clientEventId? text 1–64 ^[ -~]*$"],
+    [
+      ROOM,
+      "event text 1–64 ^[A-Za-z0-9._:/-]*$",
+      "data? any ≤ 65536 bytes",
+      "meta? object ≤ 4096 bytes",
+      "clientEventId? text 1–64 ^[ -~]*$",
+    ],
     "triggered",
     [],
     "room:write",

@@ -56,7 +56,7 @@ test("after a kill between acknowledgement and apply, /ws, streams and Socket.IO
   expect((await roomEvents(client)).map(({ seq, data }) => [seq, data])).toEqual(expected.map((number) => [number, number]));
   expect(stream.heard.filter(({ type }) => type === "room_event").map(({ data }) => data["data"])).toEqual(expected);
   for (const { until } of collected) expect(await until(expected.length)).toEqual(expected);
-}, 120_000);
+});
 
 test("chat clients in processes of their own are different people in dev mode, and see the same order", async () => {
   const gateway = await startGateway();
@@ -78,4 +78,4 @@ test("chat clients in processes of their own are different people in dev mode, a
     expect(ids[index]).toMatch(/^guest-[0-9a-f]+$/);
     expect(first.filter(([from]) => from === ids[index]).map(([, text]) => text)).toEqual(upTo(50).map((line) => `${name} ${line}`));
   }
-}, 120_000);
+});

@@ -1,6 +1,7 @@
 import { v5 as uuidFromName } from "uuid";
-import type { RoomEventDefinition } from "../../generated/gateway/types.ts";
+import type { PredefinedRoom, RoomEventDefinition } from "../../generated/gateway/types.ts";
 import type { EventDefinition } from "../../rooms/src/core/definitions.ts";
+import { HISTORY_EVENTS } from "../../rooms/src/core/limits.ts";
 import { jsonSchema } from "../../rooms/src/json-schema.ts";
 import { omitUndefined } from "../foundation/omit-undefined.ts";
 import { eventsOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
@@ -18,8 +19,9 @@ export function toDefinition(tenantId: string, id: string, record: RoomRecord, v
 }
 
 /** Returns the settings among the fields of a request or file, without unknown fields. */
-export function settingsOf(fields: RoomSettings): RoomSettings {
-  const { name, description, maxSize, visibility, defaultSubscriptions, syncHistoryOnJoin } = fields;
+export function settingsOf(fields: PredefinedRoom): RoomSettings {
+  const { name, description, maxSize, visibility, defaultSubscriptions, syncHistoryOnJoin: sync } = fields;
+  const syncHistoryOnJoin = typeof sync === "boolean" ? Number(sync) * HISTORY_EVENTS : sync;
   const members = fields.members && [...new Set(fields.members)];
   const events = fields.events?.map(({ name, description, schema, history }) => ({
     name,

@@ -54,7 +54,7 @@ function roomProblems(id: string, room: unknown): string[] {
   }
   if (!isRecord(room)) return [`${name} must be an object with a "name".`];
   const violations = violationsOf(room);
-  if (violations.length === 0) violations.push(...settingsProblems(room as unknown as PredefinedRoom));
+  if (violations.length === 0) violations.push(...settingsProblems(settingsOf(room as unknown as PredefinedRoom)));
   if (violations.length > 0) return violations.map(({ path, message }) => `${name}: ${path.slice(1)} ${message}.`);
   // A misspelled field, such as that of the visibility, must not be ignored.
   const { tenants: _, ...settings } = room as unknown as PredefinedRoom;

@@ -15,7 +15,7 @@ import { omitUndefined } from "../foundation/omit-undefined.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
 import { currentOrigin } from "../request/current-origin.ts";
 import { GatewayError } from "../request/gateway-error.ts";
-import { toDefinition } from "./room-record.ts";
+import { settingsOf, toDefinition } from "./room-record.ts";
 import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
 import type { MemberUser } from "./room-user.ts";
 import { isRoomId, violationsOf } from "./rooms-file.ts";
@@ -197,7 +197,8 @@ export class StoredRooms implements DefinitionStore {
       warn("ignored an invalid definition of a room", new Error(`${id}: ${JSON.stringify(violations)}`));
       return;
     }
-    const definition = toDefinition(tenantId, id, entry.value as RoomRecord, entry.version);
+    const record = entry.value as RoomRecord;
+    const definition = toDefinition(tenantId, id, { ...record, ...settingsOf(record) }, entry.version);
     this.#known.set(id, { definition, revision: entry.revision });
     if (!hidden.has(id)) rooms().define(definition);
   }

@@ -72,10 +72,16 @@ export class TestIssuer {
 
   /** Starts an issuer that is laid out like a provider's. */
   static async startAt(layout: IssuerLayout, ...algorithms: Algorithm[]): Promise<TestIssuer> {
+    const issuer = await TestIssuer.startWithoutEnd(layout, ...algorithms);
+    onTestFinished(() => issuer.stop());
+    return issuer;
+  }
+
+  /** Like `startAt`, for several tests. The caller has to stop it. */
+  static async startWithoutEnd(layout: IssuerLayout, ...algorithms: Algorithm[]): Promise<TestIssuer> {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const issuer = new TestIssuer(server, layout);
-    onTestFinished(() => issuer.stop());
     for (const algorithm of algorithms.length === 0 ? (["ES256"] as const) : algorithms) await issuer.addKey(algorithm);
     return issuer;
   }

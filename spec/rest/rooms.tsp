@@ -275,7 +275,10 @@ model RoomEventPage {
 
 /** A room of `ROOMS_FILE`. */
 model PredefinedRoom {
-  ...RoomSettings;
+  ...OmitProperties<RoomSettings, "syncHistoryOnJoin">;
+
+  /** Number of stored events that clients receive when they join; true for the maximum. None by default. */
+  syncHistoryOnJoin?: RoomJoinHistory | boolean;
 
   /** Tenants that have the room; all by default. Each has its own events and people. */
   tenants?: TenantId[];
