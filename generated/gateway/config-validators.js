@@ -8567,12 +8567,12 @@ return errors === 0;
 
 export const RoomsFile = validate113;
 const schema173 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema174 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"}}},"required":["name"]};
+const schema174 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
 const schema175 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
 const schema176 = {"description":"Text that tells people what a room or an event is for.","type":"string","maxLength":2000};
 const schema177 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
 const schema178 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema183 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema193 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
 const schema194 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
 const schema179 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
@@ -8686,9 +8686,9 @@ validate117.errors = vErrors;
 return errors === 0;
 }
 
-const schema184 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema185 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without a definition of their own.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema188 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema183 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema184 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without a definition of their own.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema187 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8890,9 +8890,9 @@ validate119.errors = vErrors;
 return errors === 0;
 }
 
-const schema189 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema190 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema193 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema188 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema189 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema192 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
 const pattern75 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -9239,27 +9239,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.syncHistoryOnJoin !== undefined){
-let data6 = data.syncHistoryOnJoin;
+if(data.events !== undefined){
 const _errs15 = errors;
-const _errs16 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-validate114.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs16){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 1000 || isNaN(data6)){
-validate114.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
-return false;
-}
-else {
-if(data6 < 0 || isNaN(data6)){
-validate114.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
+if(!(validate119(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs15 === errors;
 }
@@ -9267,25 +9251,102 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.events !== undefined){
-const _errs18 = errors;
-if(!(validate119(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
+if(data.agents !== undefined){
+const _errs16 = errors;
+if(!(validate123(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate123.errors : vErrors.concat(validate123.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.agents !== undefined){
+if(data.syncHistoryOnJoin !== undefined){
+let data8 = data.syncHistoryOnJoin;
+const _errs17 = errors;
+const _errs18 = errors;
+let valid5 = false;
 const _errs19 = errors;
-if(!(validate123(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
-vErrors = vErrors === null ? validate123.errors : vErrors.concat(validate123.errors);
-errors = vErrors.length;
+const _errs20 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+const err0 = {instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err0];
 }
-var valid0 = _errs19 === errors;
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+if(errors === _errs20){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 1000 || isNaN(data8)){
+const err1 = {instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+else {
+if(data8 < 0 || isNaN(data8)){
+const err2 = {instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+}
+}
+var _valid0 = _errs19 === errors;
+valid5 = valid5 || _valid0;
+if(!valid5){
+const _errs22 = errors;
+if(typeof data8 !== "boolean"){
+const err3 = {instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"#/properties/syncHistoryOnJoin/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+var _valid0 = _errs22 === errors;
+valid5 = valid5 || _valid0;
+}
+if(!valid5){
+const err4 = {instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"#/properties/syncHistoryOnJoin/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+validate114.errors = vErrors;
+return false;
+}
+else {
+errors = _errs18;
+if(vErrors !== null){
+if(_errs18){
+vErrors.length = _errs18;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
@@ -9293,16 +9354,21 @@ var valid0 = true;
 if(valid0){
 if(data.tenants !== undefined){
 let data9 = data.tenants;
-const _errs20 = errors;
-if(errors === _errs20){
+const _errs24 = errors;
+if(errors === _errs24){
 if(Array.isArray(data9)){
-var valid6 = true;
+if(data9.length > 1000){
+validate114.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/properties/tenants/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+return false;
+}
+else {
+var valid7 = true;
 const len0 = data9.length;
 for(let i0=0; i0<len0; i0++){
 let data10 = data9[i0];
-const _errs22 = errors;
-const _errs23 = errors;
-if(errors === _errs23){
+const _errs26 = errors;
+const _errs27 = errors;
+if(errors === _errs27){
 if(typeof data10 === "string"){
 if(!pattern76.test(data10)){
 validate114.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
@@ -9314,9 +9380,10 @@ validate114.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"sp
 return false;
 }
 }
-var valid6 = _errs22 === errors;
-if(!valid6){
+var valid7 = _errs26 === errors;
+if(!valid7){
 break;
+}
 }
 }
 }
@@ -9325,7 +9392,7 @@ validate114.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/proper
 return false;
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs24 === errors;
 }
 else {
 var valid0 = true;

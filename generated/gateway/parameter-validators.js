@@ -9706,8 +9706,8 @@ return errors === 0;
 
 export const RoomsEvents_path = validate121;
 const schema209 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["roomId"],"$id":"spec://export/RoomsEvents_path"};
-const schema210 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]{0,64}|inbox:.+)$"};
-const pattern60 = new RegExp("^([a-z0-9._-]{0,64}|inbox:.+)$", "");
+const schema210 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const pattern60 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
 
 function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsEvents_path" */;
@@ -9749,7 +9749,7 @@ data["roomId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern60.test(data0)){
-validate121.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]{0,64}|inbox:.+)$"+"\""}];
+validate121.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
@@ -10181,7 +10181,7 @@ data["roomId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern60.test(data0)){
-validate124.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]{0,64}|inbox:.+)$"+"\""}];
+validate124.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {

@@ -128,7 +128,7 @@ export const SCALARS = {
    * ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
    * members send events of any name to it without joining. It stores the last 100.
    */
-  RoomAddress: { pattern: "^([a-z0-9._-]{0,64}|inbox:.+)$", minLength: 1, maxLength: 261 },
+  RoomAddress: { pattern: "^([a-z0-9._-]*|inbox:.+)$", minLength: 1, maxLength: 261 },
   /** Text that tells people what a room or an event is for. */
   RoomDescription: { maxLength: 2000 },
   /** Name of an event in a room, or `*` for any. */

@@ -3987,12 +3987,12 @@ export interface PredefinedRoom {
   members?: RoomMembers;
   /** Events that clients receive unless they choose others; all by default. */
   defaultSubscriptions?: RoomSubscriptions;
-  /** Number of stored events that clients receive when they join; none by default. */
-  syncHistoryOnJoin?: RoomJoinHistory;
   /** Events that the room accepts; any by default, without storing them. */
   events?: RoomEventDefinitions;
   /** Agents that take part; none by default. */
   agents?: RoomAgents;
+  /** Number of stored events that clients receive when they join; true for the maximum. None by default. */
+  syncHistoryOnJoin?: RoomJoinHistory | boolean;
   /** Tenants that have the room; all by default. Each has its own events and people. */
   tenants?: TenantId[];
 }

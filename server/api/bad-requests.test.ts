@@ -165,7 +165,8 @@ test("a query parameter that breaks a rule, or comes twice, is 400 and named", a
       if (maximum !== undefined) wrong.push(String(maximum + 1));
       if (minLength !== undefined) wrong.push("a".repeat(minLength - 1));
       if (maxLength !== undefined) wrong.push("a".repeat(maxLength + 1));
-      if (pattern !== undefined || isEnum) wrong.push("non sense", "../x");
+      if (isEnum) wrong.push("non sense", "../x");
+      if (pattern !== undefined) wrong.push(...["non sense", "../x"].filter((text) => !new RegExp(pattern).test(text)));
       const queries = wrong.map((value) => `?${wireName}=${encodeURIComponent(value)}`);
       for (const query of [...queries, `?${wireName}=1&${wireName}=1`, `?${wireName}[]=1&${wireName}[]=2`.replaceAll("[]", "")]) {
         tried++;

@@ -421,6 +421,10 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
   // Of these there are none.
   const absent = [
     "Me.readDevice",
+    "Rooms.read",
+    "Rooms.uninvite",
+    "Rooms.participants",
+    "Rooms.events",
     "Inbox.read",
     "Inbox.archive",
     "Automations.read",

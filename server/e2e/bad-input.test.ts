@@ -118,7 +118,7 @@ test("a valid value is written down for every field of every message", () => {
     Object.keys(definition(model).properties ?? {}).filter((name) => name !== "type" && name !== "ref" && !(name in (VALID[type] ?? {}))),
   );
   expect(missing).toEqual([]);
-  expect(GATEWAY.messages).toHaveLength(29);
+  expect(GATEWAY.messages).toHaveLength(33);
 });
 
 test.each(BY_TYPE)("%s: whatever breaks a rule gets one error that names the field, and changes nothing", async (type, model) => {
@@ -197,6 +197,9 @@ const ABOUT_NOTHING: Readonly<Record<string, ErrorCode>> = {
   change_queued_turn: "TURN_NOT_QUEUED",
   withdraw_turn: "TURN_NOT_QUEUED",
   set_mode: "INVALID_MESSAGE",
+  join_room: "ROOM_NOT_FOUND",
+  subscribe_room: "ROOM_NOT_FOUND",
+  trigger: "ROOM_NOT_FOUND",
   set_option: "INVALID_MESSAGE",
 };
 

@@ -23,7 +23,7 @@ export interface BrokenValue {
 /** Everything that is wrong with a field when it holds a value that its schema does not allow. */
 function wrongValues(schema: JsonSchema): [string, unknown][] {
   const types = [schema.type ?? []].flat();
-  const fits = (type: string) => types.includes(type) || (type === "integer" && types.includes("number"));
+  const fits = (type: string) => types.length === 0 || types.includes(type) || (type === "integer" && types.includes("number"));
   const wrong: [string, unknown][] = OF_EVERY_TYPE.filter(([type]) => !fits(type)).map(([type, value]) => [`is ${type}`, value]);
   const { minLength, maxLength, minimum, maximum, maxItems, pattern } = schema;
   if (schema.enum) wrong.push(["is not one of the enum", "nonsense"], ["is in upper case", String(schema.enum[0]).toUpperCase()]);

@@ -281,6 +281,7 @@ model PredefinedRoom {
   syncHistoryOnJoin?: RoomJoinHistory | boolean;
 
   /** Tenants that have the room; all by default. Each has its own events and people. */
+  @maxItems(1000)
   tenants?: TenantId[];
 }
 
