@@ -66,7 +66,7 @@ function linesOf({ type, subject, sessionId, title, snippet, time, role, userId,
   const safe = (text: string) => harmless(text).replace(/\s/g, " ");
   const marked = (pieces: readonly MarkedText[], isTitle: boolean) =>
     pieces.map(({ text, marked }) => (marked ? style("yellow", safe(text)) : isTitle ? style("bold", safe(text)) : safe(text))).join("");
-  const kind = role === undefined ? type : `message of ${role === "agent" ? "the agent" : userId}`;
+  const kind = role === undefined ? type : `message from ${role === "agent" ? "the agent" : userId}`;
   const facts = [kind, time.slice(0, 16).replace("T", " "), sessionId ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
   const heading = `${marked(title, true)}  ${style("dim", safe(facts.join(" · ")))}`;
   return snippet.length === 0 ? heading : `${heading}\n  ${marked(snippet, false)}`;

@@ -19,7 +19,7 @@ test("one key finds an old message and opens its turn; the page of all results f
   await page.keyboard.press("Control+k");
   const field = page.getByRole("dialog").getByRole("combobox");
   await field.fill("readstr");
-  const option = page.getByRole("option", { name: /Message of you .*Why does <b>create\s?ReadStr/i });
+  const option = page.getByRole("option", { name: /From you .*Why does <b>create\s?ReadStr/i });
   expect(await option.locator("mark").textContent()).toBe("ReadStr");
   expect(await findings(page)).toEqual([]);
   await page.keyboard.press("Enter");

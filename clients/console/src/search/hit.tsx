@@ -8,7 +8,7 @@ import type { IconName } from "../ui/icon.tsx";
 
 export const ICONS: Readonly<Record<SearchType, IconName>> = {
   session: "terminal",
-  message: "thought",
+  message: "message",
   file: "file",
   skill: "tool",
   automation: "schedule",

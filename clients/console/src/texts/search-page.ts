@@ -12,7 +12,7 @@ export const searchText = {
   clear: "Remove the filters",
   similar: "similar meaning",
   agent: "the agent",
-  messageOf: (author: string) => `Message of ${author}`,
+  messageOf: (author: string) => `From ${author}`,
   types: {
     session: "Session",
     message: "Message",

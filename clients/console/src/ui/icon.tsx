@@ -14,6 +14,7 @@ import Globe from "lucide/dist/esm/icons/globe.mjs";
 import Hash from "lucide/dist/esm/icons/hash.mjs";
 import Inbox from "lucide/dist/esm/icons/inbox.mjs";
 import ListChecks from "lucide/dist/esm/icons/list-checks.mjs";
+import MessageSquare from "lucide/dist/esm/icons/message-square.mjs";
 import PanelRight from "lucide/dist/esm/icons/panel-right.mjs";
 import Paperclip from "lucide/dist/esm/icons/paperclip.mjs";
 import Pencil from "lucide/dist/esm/icons/pencil.mjs";
@@ -40,6 +41,7 @@ const ICONS = {
   file: FileText,
   gauge: Gauge,
   inbox: Inbox,
+  message: MessageSquare,
   more: Ellipsis,
   open: ChevronRight,
   options: SlidersHorizontal,
