@@ -63,6 +63,6 @@ test(`whenever the gateway is killed, the index ends up with each message of the
   await gateway.end("SIGTERM");
   const path = new Layout(gateway.dataDir).searchIndex("dev");
   expect(readRows(path, "SELECT id FROM documents WHERE text LIKE '%marker%'")).toHaveLength(expected.length);
-  changeRows(path, "INSERT INTO words (words) VALUES ('integrity-check')");
+  changeRows(path, "INSERT INTO words0 (words0) VALUES ('integrity-check')");
   expect(gateway.output.filter((line) => line.includes("search index"))).toEqual([]);
 });

@@ -97,13 +97,15 @@ export class SearchService implements TenantPart {
     gate.check(tenantId);
     try {
       const result = await query();
-      return { result, complete: complete && result !== null };
+      if (result !== null || !complete || !mayRebuild) return { result, complete: complete && result !== null };
+      // The file was emptied.
+      indexer.discard();
     } catch (error) {
       if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
       if (!mayRebuild) return { result: null, complete: false };
       indexer.discard(error);
-      return this.#ask(tenantId, query, false);
     }
+    return this.#ask(tenantId, query, false);
   }
 
   /** Returns the vector of a query; null if there is no model, or it fails. */

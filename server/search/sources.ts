@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AutomationStep, UploadedFile } from "../../generated/gateway/types.ts";
@@ -10,6 +9,7 @@ import type { Storage } from "../storage/storage.ts";
 import { toUploadedFile } from "../uploads/file-rows.ts";
 import type { Uploads } from "../uploads/uploads.ts";
 import { BLANK, type Document, ownerAudience } from "./index/document.ts";
+import { fileText } from "./text/file-text.ts";
 
 export interface SourcesOptions {
   readonly storage: Pick<Storage, "query">;
@@ -26,7 +26,7 @@ interface AutomationRow {
 }
 
 /** Media types whose content is never a text that people search. */
-const NOT_TEXT = /^(image|audio|video|font)\/|^application\/(pdf|zip|gzip|octet-stream)$/;
+const NOT_TEXT = /^(image|audio|video|font)\/|^application\/(pdf|zip|gzip)$/;
 /** Maximum size of a character in UTF-8, per UTF-16 code unit. */
 const BYTES_PER_UNIT = 3;
 
@@ -61,16 +61,13 @@ export class Sources {
     return [{ ...BLANK, type: "file", subject: `files/${id}`, time, audience, userId: row.created_by, title: file.name, text }];
   }
 
-  /** Returns the beginning of a file; empty unless it is text in UTF-8. */
+  /** Returns the beginning of a file; empty unless it is a text. */
   async #textOf(tenantId: string, file: UploadedFile): Promise<string> {
     const { uploads, warn } = this.#options;
     if (file.size === 0 || NOT_TEXT.test(file.mimeType)) return "";
     const last = Math.min(file.size, LIMITS.searchTextLength * BYTES_PER_UNIT) - 1;
     try {
-      const bytes = await buffer(uploads.read(tenantId, file, { first: 0, last }));
-      // The range may end within a character.
-      const isText = !bytes.includes(0) && [0, 1, 2, 3].some((cut) => isUtf8(bytes.subarray(0, bytes.length - cut)));
-      return isText ? bytes.toString("utf8") : "";
+      return fileText(await buffer(uploads.read(tenantId, file, { first: 0, last })));
     } catch (error) {
       if (error instanceof GatewayError) throw error;
       warn(tenantId, "", "reading a file for the search index failed", error);

@@ -86,7 +86,7 @@ export class TenantIndexer {
   }
 
   /** Replaces a damaged index with the next update. */
-  discard(error: unknown): void {
+  discard(error?: unknown): void {
     this.#options.warn(this.#tenantId, "", "rebuilding the search index", error);
     this.#isDamaged = true;
     this.#reached = null;

@@ -3,6 +3,7 @@ import type { OpenDatabase } from "../../storage/database-pool.ts";
 import { termsOf } from "../text/terms.ts";
 import { beginningOf } from "../text/words.ts";
 import { type Document, tagsOf } from "./document.ts";
+import { mergeFullTable, prepareWordTable, wordTableOf } from "./word-tables.ts";
 
 /** A row of the table `documents`. */
 export interface StoredDocument extends Document {
@@ -27,10 +28,12 @@ const COLUMNS = [
 ] as const;
 const INSERT = `INSERT INTO documents (source, ${COLUMNS.join(", ")}) VALUES (?${", ?".repeat(COLUMNS.length)})`;
 const EXTEND_DAY = "INSERT INTO days VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET last = excluded.last";
-const COUNT_USES =
-  "INSERT INTO vocabulary (term, uses) VALUES (?, ?) ON CONFLICT DO UPDATE SET uses = uses + excluded.uses RETURNING id, uses";
+/** An upsert with `RETURNING` would create a temporary table for each word. */
+const COUNT_USES = "UPDATE vocabulary SET uses = uses + ? WHERE term = ?";
 /** Length of the texts that are held back at most. */
 const BUFFER_LENGTH = 200_000;
+/** Number of documents that are removed at a time, and the length of their texts. Overwriting words takes much longer than adding them. */
+const REMOVED = { documents: 20, length: 20_000 };
 
 /**
  * Adds documents to an index and removes them, within one transaction. Holds back the changes of the full-text tables, because FTS5 writes a
@@ -40,6 +43,8 @@ export class DocumentWriter {
   readonly #index: OpenDatabase;
   #added: StoredDocument[] = [];
   #length = 0;
+  /** ID of the last document that was added; 0 if there is none. */
+  #newest = 0;
   /** Changes of the numbers of documents that contain a word. */
   readonly #uses = new Map<string, number>();
 
@@ -50,16 +55,26 @@ export class DocumentWriter {
   add(source: string, document: Document): void {
     const stored = storable(document);
     const { lastInsertRowid } = this.#index.statement(INSERT).run(source, ...valuesOf(stored));
-    this.#added.push({ ...stored, id: Number(lastInsertRowid) });
+    this.#newest = Number(lastInsertRowid);
+    prepareWordTable(this.#index, this.#newest);
+    this.#added.push({ ...stored, id: this.#newest });
     this.#length += stored.text.length;
     if (this.#length > BUFFER_LENGTH) this.#writeAdded();
   }
 
-  remove(documents: readonly StoredDocument[]): void {
-    if (documents.length === 0) return;
-    this.#writeAdded();
-    for (const document of documents.toSorted((one, other) => one.id - other.id)) this.#writeTerms(document, -1);
-    for (const { id } of documents) this.#index.statement("DELETE FROM documents WHERE id = ?").run(id);
+  /** Removes some documents of a source whose `seq` is in a range. Returns whether more are left. */
+  removeSome(source: string, firstSeq: number, lastSeq = Number.MAX_SAFE_INTEGER): boolean {
+    const sql = `SELECT * FROM documents WHERE source = ? AND seq BETWEEN ? AND ? LIMIT ${REMOVED.documents + 1}`;
+    const found = this.#index.statement(sql).all(source, firstSeq, lastSeq) as StoredDocument[];
+    const removed: StoredDocument[] = [];
+    let length = 0;
+    for (const document of found.slice(0, REMOVED.documents)) {
+      if (length > REMOVED.length) break;
+      removed.push(document);
+      length += document.text.length;
+    }
+    this.#remove(removed);
+    return removed.length < found.length;
   }
 
   /** Replaces the documents of a source that have no `seq`. Unchanged ones stay, with their vectors. */
@@ -67,7 +82,7 @@ export class DocumentWriter {
     const keyOf = (document: Document) => JSON.stringify(valuesOf(document));
     const missing = new Map(documents.map((document) => [keyOf(storable(document)), document]));
     const stored = this.#index.statement("SELECT * FROM documents WHERE source = ? AND seq = 0").all(source) as StoredDocument[];
-    this.remove(stored.filter((document) => !missing.delete(keyOf(document))));
+    this.#remove(stored.filter((document) => !missing.delete(keyOf(document))));
     for (const document of missing.values()) this.add(source, document);
   }
 
@@ -75,19 +90,35 @@ export class DocumentWriter {
   finish(): void {
     this.#writeAdded();
     const index = this.#index;
+    mergeFullTable(index, this.#newest);
     const created: [id: bigint, term: string][] = [];
     const unused: [id: bigint, term: string][] = [];
     for (const [term, change] of this.#uses) {
       if (change === 0) continue;
-      const { id, uses } = index.statement(COUNT_USES).get(term, change) as { id: number; uses: number };
-      if (uses === 0) unused.push([BigInt(id), term]);
-      else if (uses === change) created.push([BigInt(id), term]);
+      if (index.statement(COUNT_USES).run(change, term).changes === 0) {
+        const { lastInsertRowid } = index.statement("INSERT INTO vocabulary (term, uses) VALUES (?, ?)").run(term, change);
+        created.push([BigInt(lastInsertRowid), term]);
+      } else if (change < 0) {
+        const id = index.statement("SELECT id FROM vocabulary WHERE term = ? AND uses = 0").pluck().get(term) as number | undefined;
+        if (id !== undefined) unused.push([BigInt(id), term]);
+      }
     }
     this.#uses.clear();
     for (const [id] of unused) index.statement("DELETE FROM vocabulary WHERE id = ?").run(id);
     unused.sort(([one], [other]) => Number(one - other));
     for (const row of unused) index.statement("INSERT INTO grams (grams, rowid, term) VALUES ('delete', ?, ?)").run(...row);
     for (const row of created) index.statement("INSERT INTO grams (rowid, term) VALUES (?, ?)").run(...row);
+  }
+
+  #remove(documents: readonly StoredDocument[]): void {
+    if (documents.length === 0) return;
+    this.#writeAdded();
+    for (const document of documents.toSorted((one, other) => one.id - other.id)) this.#writeTerms(document, -1);
+    for (const { id } of documents) this.#index.statement("DELETE FROM documents WHERE id = ?").run(id);
+    // Otherwise the work would be done by the commit, after the caller has checked its time.
+    for (const table of new Set(documents.map(({ id }) => wordTableOf(id)))) {
+      this.#index.statement(`INSERT INTO ${table} (${table}) VALUES ('flush')`).run();
+    }
   }
 
   #writeAdded(): void {
@@ -107,7 +138,7 @@ export class DocumentWriter {
       this.#index.statement(sql).run(change === 1 ? null : "delete", BigInt(id), `${terms.join(" ")} ${tags}`);
     };
     const { all, vocabulary } = termsOf(`${title} ${text}`);
-    write("words", all);
+    write(wordTableOf(id), all);
     if (title !== "" && type !== "entry") write("names", termsOf(title).all);
     for (const term of vocabulary) this.#uses.set(term, (this.#uses.get(term) ?? 0) + change);
   }

@@ -5,6 +5,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { changeRows, readRows } from "../../testing/disk-state.ts";
 import { indexTexts } from "../testing/indexed-texts.ts";
 import { DAY_MS } from "./document-writer.ts";
+import { TABLE_SIZE } from "./word-tables.ts";
 
 /** A query, and a text with the marks that the query gives it. */
 const FOUND: [query: string, marked: string][] = [
@@ -94,6 +95,17 @@ test("only the newest matches are counted, and a filter by time reaches the othe
   expect(between(5, 2)).toEqual([]);
 });
 
+test("documents are found and removed on both sides of the border between two tables of words", async () => {
+  const { path, replace, snippets } = await indexTexts(["heron old"]);
+  changeRows(path, "UPDATE sqlite_sequence SET seq = ?", TABLE_SIZE - 2);
+  replace(["heron old", "heron last", "heron first", "heron new"]);
+  expect(snippets("heron")).toEqual(["[heron] new", "[heron] first", "[heron] last", "[heron] old"]);
+  replace(["heron old"]);
+  expect(snippets("heron")).toEqual(["[heron] old"]);
+  replace(["heron old", "heron again"]);
+  expect(snippets("heron")).toEqual(["[heron] again", "[heron] old"]);
+});
+
 test("suggestions complete the last word by those that go with the other words", async () => {
   const { suggest } = await indexTexts([
     "prod deploy",
@@ -129,7 +141,7 @@ test("any text is found by itself, and leaves nothing behind when it is removed"
   replace([]);
   expect(readFileSync(path, "latin1")).not.toContain("secretword");
   expect(readRows(path, "SELECT * FROM vocabulary")).toEqual([]);
-  for (const table of ["words", "grams"]) {
+  for (const table of ["words0", "grams"]) {
     changeRows(path, `CREATE VIRTUAL TABLE ${table}_left USING fts5vocab(${table}, row)`);
     expect(readRows(path, `SELECT * FROM ${table}_left`)).toEqual([]);
   }

@@ -2,14 +2,12 @@ import { existsSync, rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../log/storage-error.ts";
 import { OpenDatabase } from "../../storage/database-pool.ts";
+import { secureDelete, termTable } from "./word-tables.ts";
 
 /** Raise it with every change of the schema, of the terms or of the documents. An index of another version is rebuilt. */
-const INDEX_VERSION = 1;
+const INDEX_VERSION = 2;
 /** The terms of a text also depend on the version of Unicode that Node has. */
 const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(process.versions["unicode"] ?? "0") * 10);
-
-/** `termsOf` splits the texts, so FTS5 only has to split at spaces. */
-const TERMS = `content = '', columnsize = 0, prefix = '2 3', tokenize = "ascii tokenchars '_+#'"`;
 
 const SCHEMA = `
   -- One row.
@@ -51,22 +49,22 @@ const SCHEMA = `
   -- The range of documents of each day, which limits a search by time.
   CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;
 
-  CREATE VIRTUAL TABLE words USING fts5(terms, ${TERMS});
-  CREATE VIRTUAL TABLE names USING fts5(terms, ${TERMS});
+  -- Titles. The tables with all words are created as they are needed.
+  ${termTable("names").join(";")};
 
   -- Each word once, with the number of its documents. Its trigrams find the words that contain a text.
   CREATE TABLE vocabulary (id INTEGER PRIMARY KEY, term TEXT NOT NULL UNIQUE, uses INTEGER NOT NULL) STRICT;
   CREATE VIRTUAL TABLE grams USING fts5(term, content = '', columnsize = 0, tokenize = 'trigram case_sensitive 1');
+  ${secureDelete("grams")};
 
   -- One bit for each dimension, which a search scans, and one byte, by which it orders the nearest.
   CREATE TABLE signs (id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE, bits BLOB NOT NULL) STRICT;
   CREATE TABLE vectors (id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE, bytes BLOB NOT NULL) STRICT;
 
-  -- Remove the terms of deleted documents at once, instead of marking them.
-  INSERT INTO words (words, rank) VALUES ('secure-delete', 1);
-  INSERT INTO names (names, rank) VALUES ('secure-delete', 1);
-  INSERT INTO grams (grams, rank) VALUES ('secure-delete', 1);
   PRAGMA user_version = ${FORMAT};`;
+
+/** Damage that SQLite reports as an ordinary error. */
+const DAMAGE = /^(no such table|invalid fts5 file format|vtable constructor failed|unsupported file format)/;
 
 /*
  * Every call opens the databases that it needs and closes them again. That takes about a millisecond, and in return no file of a tenant
@@ -89,6 +87,8 @@ export function changeIndex<T>(path: string, change: (index: OpenDatabase) => T)
     // Until the write-ahead log is emptied, both files hold deleted words.
     database.pragma("wal_checkpoint(TRUNCATE)");
     return result;
+  } catch (error) {
+    throw withDamage(error);
   } finally {
     database.close();
   }
@@ -97,15 +97,14 @@ export function changeIndex<T>(path: string, change: (index: OpenDatabase) => T)
 /**
  * Reads a snapshot of an index. Returns null if there is no index yet.
  *
- * @param prepare receives the connection first, for example to load an extension
  * @throws StorageError `corrupt` if it has another format
  */
-export function readIndex<T>(path: string, read: (index: OpenDatabase) => T, prepare?: (database: Database.Database) => void): T | null {
-  return readDatabase(path, (index, database) => {
-    if (!hasSchema(database)) return null;
-    prepare?.(database);
-    return read(index);
-  });
+export function readIndex<T>(path: string, read: (index: OpenDatabase, database: Database.Database) => T): T | null {
+  try {
+    return readDatabase(path, (index, database) => (hasSchema(database) ? read(index, database) : null));
+  } catch (error) {
+    throw withDamage(error);
+  }
 }
 
 /** Reads a snapshot of any database. Returns null if it is missing. */
@@ -124,6 +123,10 @@ export function readDatabase<T>(path: string, read: (opened: OpenDatabase, datab
 /** Removes the files of an index. */
 export function removeIndex(path: string): void {
   for (const suffix of ["-wal", "-shm", ""]) rmSync(`${path}${suffix}`, { force: true });
+}
+
+function withDamage(error: unknown): unknown {
+  return error instanceof Error && DAMAGE.test(error.message) ? new StorageError("corrupt", error.message) : error;
 }
 
 function hasSchema(database: Database.Database): boolean {

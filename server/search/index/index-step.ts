@@ -23,6 +23,8 @@ const MOST_WANTED = 32;
 const NO_TENANT: StepResult = { sequence: 0, hasMore: false, isSettled: true, isBlocked: false, wanted: [], behind: [] };
 
 const PENDING_SESSIONS = `SELECT source FROM pending WHERE +source GLOB '${SESSIONS}*' ORDER BY position LIMIT ${MOST_SESSIONS}`;
+/** Lets new changes pass a session that takes several steps. */
+const DEFER = "UPDATE pending SET position = max(position, 1) WHERE source = ?";
 const KIND = "substr(source, 1, instr(source || '/', '/') - 1)";
 const IS_UNAVAILABLE = `${KIND} IN (SELECT value FROM json_each(?))`;
 const OTHERS = `(source < '${SESSIONS}' OR source >= 'sessions0')`;
@@ -75,8 +77,10 @@ function step(index: OpenDatabase, registry: OpenDatabase, request: StepRequest,
     let progress = sessions.advance(source);
     while (progress === "more" && hasTime()) progress = sessions.advance(source);
     hasAdvanced ||= progress !== "waiting";
-    if (progress === "more") hasMore = true;
-    else if (progress === "behind" && !request.applied.includes(sessionId)) behind.push(sessionId);
+    if (progress === "more") {
+      hasMore = true;
+      index.statement(DEFER).run(source);
+    } else if (progress === "behind" && !request.applied.includes(sessionId)) behind.push(sessionId);
     else if (progress !== "waiting") finish(source);
   }
   writer.finish();

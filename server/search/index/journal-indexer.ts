@@ -2,13 +2,12 @@ import { StorageError } from "../../../log/storage-error.ts";
 import type { OpenDatabase } from "../../storage/database-pool.ts";
 import type { StoredEntry } from "../../storage/journal-entry.ts";
 import { BLANK, type Document, SESSIONS } from "./document.ts";
-import type { DocumentWriter, StoredDocument } from "./document-writer.ts";
+import type { DocumentWriter } from "./document-writer.ts";
 
 /** Source of the documents of entries. */
 const JOURNAL = "journal";
-/** Number of entries that are read, or removed, at a time. */
+/** Number of entries that are read at a time. */
 const BATCH = 500;
-const REMOVED_AT_ONCE = 50;
 /** Types of entries that would drown all others. */
 const ROUTINE = /^(turn\.started|turn\.completed|credits\.spent|notification\.)/;
 /** Sources that are loaded as a whole. */
@@ -52,10 +51,7 @@ export class JournalIndexer {
 
   /** Removes some documents of entries that the journal no longer has. Returns whether more may follow. */
   removeExpired(): boolean {
-    const sql = `SELECT * FROM documents WHERE source = '${JOURNAL}' AND seq < ? LIMIT ${REMOVED_AT_ONCE}`;
-    const expired = this.#index.statement(sql).all(this.#oldest) as StoredDocument[];
-    this.#writer.remove(expired);
-    return expired.length === REMOVED_AT_ONCE;
+    return this.#writer.removeSome(JOURNAL, 0, this.#oldest - 1);
   }
 
   /** Whether the journal continues where it was left. It does not after a restore from a backup, or if unread entries have expired. */

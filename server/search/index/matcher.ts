@@ -2,6 +2,7 @@ import type { OpenDatabase } from "../../storage/database-pool.ts";
 import type { Query } from "../text/query.ts";
 import { type DocumentFilter, filterExpression } from "./document.ts";
 import { DAY_MS } from "./document-writer.ts";
+import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
 /** Number of words that contain a word of the query and are searched for: the most frequent among the first that are found. */
 const MOST_CONTAINING = 24;
@@ -33,15 +34,21 @@ export class Matcher {
   /**
    * Returns the IDs of the matches that were added last. Ranking all matches would take time in proportion to the size of the index.
    *
-   * @param first lowest ID to look at
+   * @param lowest lowest ID to look at
    */
-  newest(table: "words" | "names", expression: string, limit: number, first = 0): number[] {
-    return this.#match(table, `(${expression}) AND ${this.#filter}`, Math.max(first, this.#range.first), this.#range.last, limit);
+  newest(place: "words" | "names", expression: string, limit: number, lowest = 0): number[] {
+    const [first, last] = [Math.max(lowest, this.#range.first), this.#range.last];
+    const ids: number[] = [];
+    for (const table of place === "names" ? [place] : wordTablesOf(this.#index, first, last)) {
+      ids.push(...this.#match(table, `(${expression}) AND ${this.#filter}`, first, last, limit - ids.length));
+      if (ids.length === limit) break;
+    }
+    return ids;
   }
 
   /** Whether a document passes the filter. */
   accepts(id: number): boolean {
-    return this.#match("words", this.#filter, id, id, 1).length > 0;
+    return this.#match(wordTableOf(id), this.#filter, id, id, 1).length > 0;
   }
 
   /** Returns the expression that also matches the words of a query inside other words; null if no word contains one. */
@@ -57,9 +64,9 @@ export class Matcher {
     const period = this.#period;
     const inPeriod = `AND EXISTS (SELECT 1 FROM documents WHERE id = ${table}.rowid AND time >= ? AND time < ?)`;
     const sql = `SELECT rowid FROM ${table} WHERE ${table} MATCH ? AND rowid BETWEEN ? AND ? ${period === null ? "" : inPeriod}
-      ORDER BY rowid DESC LIMIT ${limit}`;
+      ORDER BY rowid DESC LIMIT ?`;
     // FTS5 ignores bounds that are not integers, and numbers are bound as floating-point values.
-    const params = [expression, BigInt(first), BigInt(last), ...(period === null ? [] : [period.from, period.to])];
+    const params = [expression, BigInt(first), BigInt(last), ...(period === null ? [] : [period.from, period.to]), limit];
     return this.#index
       .statement(sql)
       .pluck()

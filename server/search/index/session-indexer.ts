@@ -4,7 +4,7 @@ import { CONVERSATION, HAS_TEXT, TURN_TEXT } from "../../sessions/history/histor
 import type { OpenDatabase } from "../../storage/database-pool.ts";
 import type { Layout } from "../../storage/layout.ts";
 import { BLANK, type Document, SESSIONS } from "./document.ts";
-import type { DocumentWriter, StoredDocument } from "./document-writer.ts";
+import type { DocumentWriter } from "./document-writer.ts";
 import { readDatabase } from "./index-file.ts";
 
 /** State of a session after some of its changes were indexed. */
@@ -54,7 +54,6 @@ const NOTHING: Reading = { keptSeq: 0, messages: [], hasMore: false, lastSeq: 0 
 /** Length of the texts, and number of the messages, that are read at a time. */
 const READ_LENGTH = 200_000;
 const READ_MESSAGES = 500;
-const REMOVED_AT_ONCE = 50;
 
 const MESSAGES = `
   SELECT seq, type, json ->> '$.ts' AS time, json ->> '$.turnId' AS turnId, json ->> '$.userId' AS userId,
@@ -78,7 +77,7 @@ export class SessionIndexer {
     const row = registry.statement("SELECT * FROM sessions WHERE id = ?").get(sessionId) as SessionRow | undefined;
     if (row === undefined) {
       index.statement("DELETE FROM sessions WHERE source = ?").run(source);
-      return this.#removeAfter(source, -1) ? "more" : "done";
+      return writer.removeSome(source, 0) ? "more" : "done";
     }
     if (row.is_copying === 1) return "waiting";
     const stamp = JSON.stringify([row.epoch, row.agent_type, row.project_id]);
@@ -89,7 +88,7 @@ export class SessionIndexer {
     if (reading === null) return "done";
     const save = (seq: number) => index.statement("INSERT OR REPLACE INTO sessions VALUES (?, ?, ?)").run(source, seq, stamp);
     save(reading.keptSeq);
-    if (this.#removeAfter(source, reading.keptSeq)) return "more";
+    if (writer.removeSome(source, reading.keptSeq + 1)) return "more";
     if (!hasRoom) return "waiting";
     const shared = { ...BLANK, subject: source, audience: "session:read", agentType: row.agent_type, projectId: row.project_id };
     writer.replace(source, [{ ...shared, type: "session", time: row.created_at, userId: row.created_by, title: row.name }]);
@@ -97,15 +96,6 @@ export class SessionIndexer {
     save(reading.messages.at(-1)?.seq ?? reading.keptSeq);
     if (reading.hasMore) return "more";
     return reading.lastSeq < row.last_seq ? "behind" : "done";
-  }
-
-  /** Removes some documents after a position. Returns whether more may follow. */
-  #removeAfter(source: string, seq: number): boolean {
-    const { index, writer } = this.#options;
-    const sql = `SELECT * FROM documents WHERE source = ? AND seq > ? LIMIT ${REMOVED_AT_ONCE}`;
-    const documents = index.statement(sql).all(source, seq) as StoredDocument[];
-    writer.remove(documents);
-    return documents.length === REMOVED_AT_ONCE;
   }
 
   /** Returns null if the session cannot be read. Its errors must not be taken for damage of the index. */
