@@ -30,7 +30,8 @@ export function routeOf({ type, subject, turnId }: SearchHit): Route {
   if (type === "entry" && may("audit:read")) return { page: "audit", query: `?${new URLSearchParams({ subject })}` };
   if (type === "automation") return { page: "automation", automationId: id };
   if (type === "skill") return { page: "skills" };
-  if (type === "setting" || type === "file") return { page: "settings" };
+  if (type === "file") return { page: "uploads" };
+  if (type === "setting") return { page: "settings" };
   return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId }) };
 }
 
