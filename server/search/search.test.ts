@@ -4,6 +4,7 @@ import type { SearchPage } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { formOf, skillText, uploadSkill } from "../skills/testing/skill-uploads.ts";
 import { Layout } from "../storage/layout.ts";
+import { TransferClient } from "../transfer/testing/transfer-client.ts";
 import { ADA, bracketed, indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
 
 const typesOf = ({ items }: SearchPage) => [...new Set(items.map(({ type }) => type))].sort();
@@ -124,4 +125,17 @@ test("each kind of resource is found by those who may read it, until it is delet
   for (const path of paths) await call("DELETE", path);
   await call("PATCH", "/settings", { settings: { "walrus.colour": null } });
   await expect.poll(async () => typesOf(await search("walrus")), PATIENT).toEqual(["entry"]);
+});
+
+test("imported sessions are found, and the archive of an export only by the user who made it", async () => {
+  const { gateway, search, prompts, converse } = await startSearchedGateway();
+  await converse(["walrus tusks"]);
+  const { archive, file } = await new TransferClient(gateway).export();
+  await gateway.connect("acme~bob");
+  expect((await search("zip", { type: "file" })).items).toMatchObject([{ subject: `files/${file?.id}` }]);
+  expect((await search("zip", { type: "file" }, "acme~bob")).total).toBe(0);
+  expect((await search("walrus", {}, "other~eve")).total).toBe(0);
+  await new TransferClient(gateway, "other~eve").import(archive);
+  expect((await search("walrus", {}, "other~eve")).items.map(({ role }) => role)).toEqual(["agent", "user"]);
+  expect(await prompts("walrus")).toEqual(["[walrus] tusks"]);
 });

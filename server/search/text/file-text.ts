@@ -3,7 +3,7 @@ import { encodingOf } from "../../../text-files/decode-text.ts";
 /** First byte of the byte order marks of UTF-16, at least. Without a mark, binary files would pass for UTF-16. */
 const MARK = 0xfe;
 /** Control characters that texts do not contain. */
-const BINARY = /[\p{Cc}--[\t\n\v\f\r\u001b]]/v;
+const BINARY = /[\p{Cc}--\s]/v;
 
 /**
  * Decodes the beginning of a file, which may end within a character. Returns an empty text for a binary file. A legacy code page is taken
