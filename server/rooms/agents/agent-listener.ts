@@ -48,6 +48,7 @@ export class AgentListener {
   /** Sets the names of the events, and reads what is unread. */
   follow(filter: EventFilter): void {
     const { rooms, room } = this.#options;
+    if (filter.names.join() === this.#filter.names.join()) return;
     for (const end of this.#subscriptions) end();
     this.#filter = filter;
     this.#subscriptions = filter.names.map((name) => rooms.on(room.id, name, ({ from }) => from.startsWith(AGENT) || this.#wake()));
@@ -106,6 +107,6 @@ export class AgentListener {
       signal.throwIfAborted();
     }
     signal.throwIfAborted();
-    return storeBacklog(key, { epoch, seq: untilSeq, names }, backlog, progress?.turns ?? 0);
+    return storeBacklog(key, { epoch, seq: untilSeq, names }, backlog);
   }
 }

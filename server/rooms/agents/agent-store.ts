@@ -28,7 +28,6 @@ export interface ReadPosition {
 export interface AgentProgress {
   readonly position: ReadPosition;
   readonly backlog: Backlog;
-  readonly turns: number;
   readonly turnAt: number;
   /** The turn that has not ended; null if there is none. */
   readonly turn: { readonly jobId: string; readonly events: Backlog } | null;
@@ -41,7 +40,6 @@ interface Row {
   readonly read_seq: number;
   readonly names: string;
   readonly backlog: string;
-  readonly turns: number;
   readonly turn_at: number;
   readonly turn_job: string | null;
   readonly turn_events: string;
@@ -54,7 +52,7 @@ const OF_AGENT = "WHERE log_id = ? AND agent_type = ?";
 const WRITE = `
   INSERT INTO room_agents (log_id, agent_type, epoch, read_seq, names, backlog) VALUES (?, ?, ?, ?, ?, ?)
   ON CONFLICT DO UPDATE SET epoch = excluded.epoch, read_seq = excluded.read_seq, names = excluded.names, backlog = excluded.backlog`;
-const BEGIN = `UPDATE room_agents SET turn_job = ?, turn_at = ?, turns = turns + 1, turn_events = backlog, backlog = ? ${OF_AGENT}`;
+const BEGIN = `UPDATE room_agents SET turn_job = ?, turn_at = ?, turn_events = backlog, backlog = ? ${OF_AGENT}`;
 
 /** Stores the progress of the agents in rooms. */
 export class AgentStore {
@@ -95,12 +93,14 @@ export function laneOf({ logId, agentType }: AgentKey): string {
   return `room ${logId} ${agentType}`;
 }
 
-/** Returns the statements that store what was read, and add the job of the next turn unless it exists. @param turns see `AgentProgress` */
-export function storeBacklog(key: AgentKey, { epoch, seq, names }: ReadPosition, backlog: Backlog, turns: number): Statement[] {
+/** Returns the statements that store what was read, and add the job of the next turn unless it exists. */
+export function storeBacklog(key: AgentKey, { epoch, seq, names }: ReadPosition, backlog: Backlog): Statement[] {
   const lane = laneOf(key);
   return [
     { sql: WRITE, params: [key.logId, key.agentType, epoch, seq, JSON.stringify(names), JSON.stringify(backlog)] },
-    ...(backlog.lines.length === 0 ? [] : addJob({ type: ANSWER_JOB, input: key, lane, dedupeKey: `${lane} ${turns}` })),
+    ...(backlog.lines.length === 0
+      ? []
+      : addJob({ type: ANSWER_JOB, input: key, lane, dedupeKey: `${lane} ${epoch} ${backlog.firstSeq}` })),
   ];
 }
 
@@ -127,7 +127,6 @@ function progressOf(row: Row): AgentProgress {
   return {
     position: { epoch: row.epoch, seq: row.read_seq, names: JSON.parse(row.names) as string[] },
     backlog: JSON.parse(row.backlog) as Backlog,
-    turns: row.turns,
     turnAt: row.turn_at,
     turn: row.turn_job === null ? null : { jobId: row.turn_job, events: JSON.parse(row.turn_events) as Backlog },
     session: row.session_id === null ? null : { id: row.session_id, userId: row.session_user },

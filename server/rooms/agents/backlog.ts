@@ -10,11 +10,12 @@ export interface Backlog {
   readonly lines: readonly string[];
   /** Number of older events that were dropped. */
   readonly dropped: number;
-  /** Sequence number of the newest event. */
+  /** Sequence numbers of the oldest event, which may have been dropped, and of the newest one; 0 if there are none. */
+  readonly firstSeq: number;
   readonly lastSeq: number;
 }
 
-export const NO_EVENTS: Backlog = { lines: [], dropped: 0, lastSeq: 0 };
+export const NO_EVENTS: Backlog = { lines: [], dropped: 0, firstSeq: 0, lastSeq: 0 };
 
 /** Length of the lines of a backlog together. The rest of a prompt is for the instructions. */
 const BACKLOG_LENGTH = SCALARS.Prompt.maxLength - 25_000;
@@ -27,7 +28,7 @@ export function withEvents(backlog: Backlog, events: readonly RoomEvent[]): Back
   let length = lines.reduce((sum, line) => sum + line.length + 1, 0);
   while (length > BACKLOG_LENGTH + 1) length -= (lines.shift() as string).length + 1;
   const dropped = backlog.dropped + backlog.lines.length + events.length - lines.length;
-  return { lines, dropped, lastSeq: events.at(-1)?.seq ?? backlog.lastSeq };
+  return { lines, dropped, firstSeq: backlog.firstSeq || (events[0]?.seq ?? 0), lastSeq: events.at(-1)?.seq ?? backlog.lastSeq };
 }
 
 /** Returns the prompt of a turn. Everything that participants have written is in the lines of JSON at its end. Pure. */

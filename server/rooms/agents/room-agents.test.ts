@@ -94,9 +94,9 @@ test("failures reach the room and the state of the agent, and the next event is 
 });
 
 test("an agent that is removed is stopped, and one that is added answers nothing that came before", async () => {
-  const { gateway, agents, carol, ask, answer, fromAgent } = await start();
+  const { gateway, agents, carol, state, ask, answer, fromAgent } = await start();
   await ask("First");
-  const turn = await agents.next();
+  const turn = await agents.next({ ignoresCancel: true });
   await gateway.call(BOB, "PATCH", "/help", { agents: [] });
   await turn.cancelled;
   await carol.next("room_presence", ({ left }) => left?.[0]?.userId === "agent:scripted");
@@ -105,6 +105,9 @@ test("an agent that is removed is stopped, and one that is added answers nothing
   await gateway.call(OWNER, "PATCH", "/help", { agents: [AGENT] });
   await carol.next("room_presence", ({ joined }) => joined?.[0]?.userId === "agent:scripted");
   await ask("Second");
+  // The job of the earlier agent must not be taken for that of this event.
+  await expect.poll(async () => (await state())?.waitingEvents || agents.started - 1).toBe(1);
+  turn.complete();
   expect(dataIn(await answer("Two"))).toEqual(["Second"]);
   expect(await fromAgent()).toMatchObject({ seq: 4 });
 });

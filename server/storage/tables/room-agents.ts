@@ -11,8 +11,6 @@ export const ROOM_AGENT_TABLES = `
     names TEXT NOT NULL,
     -- Events that wait for the next turn, as JSON.
     backlog TEXT NOT NULL,
-    -- Number of turns that were begun.
-    turns INTEGER NOT NULL DEFAULT 0,
     -- Start of the last turn.
     turn_at INTEGER NOT NULL DEFAULT 0,
     -- Job of the turn that has not ended, with its events as JSON; null if there is none.

@@ -102,7 +102,7 @@ function Participants({ room, agents }: { room: JoinedRoom; agents: readonly Roo
 
 function Events({ events }: { events: readonly RoomEvent[] }): JSX.Element {
   return (
-    <Scroller label={text.log}>
+    <Scroller label={text.log} shown={null}>
       {events.length === 0 && <p class="soft">{text.noEvents}</p>}
       {events.length >= SHOWN_EVENTS && <p class="soft">{text.newest(SHOWN_EVENTS)}</p>}
       {events.map((event) => (
