@@ -12,14 +12,14 @@ const SCHEMA_DEPTH = 32;
  * schema would depend on another document.
  */
 const UNSUPPORTED = new Set(["pattern", "patternProperties", "uniqueItems", "$ref", "$dynamicRef", "$recursiveRef", "$async"]);
-/** Keywords that name a schema. Nothing can refer to it, and the name could replace a schema of the validator that all rooms share. */
-const NAMES = new Set(["$id", "$anchor", "$dynamicAnchor"]);
 /** Keywords whose value is data. */
 const DATA = new Set(["const", "enum", "default", "examples", "example"]);
 /** Keywords whose value has schemas by a name that is no keyword. */
 const BY_NAME = new Set(["properties", "dependentSchemas", "$defs", "definitions"]);
 
-const ajv = new Ajv2020({ strict: false, validateFormats: false, addUsedSchema: false, logger: false, allErrors: false });
+const OPTIONS = { strict: false, validateFormats: false, logger: false, allErrors: false } as const;
+/** Checks schemas against the meta-schema. */
+const meta = new Ajv2020(OPTIONS);
 
 /**
  * Makes a schema for the events of a room from a JSON Schema (draft 2020-12). Formats are not checked.
@@ -29,11 +29,11 @@ const ajv = new Ajv2020({ strict: false, validateFormats: false, addUsedSchema: 
 export function jsonSchema(schema: object): StandardSchemaV1 {
   const json = JSON.stringify(schema);
   if (Buffer.byteLength(json) > SCHEMA_BYTES) throw invalid(`exceeds the maximum size of ${SCHEMA_BYTES} bytes`);
-  // A copy, because the validator remembers schemas by identity until they are removed.
-  const copy = JSON.parse(json) as object;
-  checkKeywords(copy, 0);
+  checkKeywords(schema, 0);
   try {
-    const check = ajv.compile(copy);
+    meta.validateSchema(schema, true);
+    // A compiler keeps everything that it has compiled, and shares the names in `$id`. Therefore each schema gets its own.
+    const check = new Ajv2020({ ...OPTIONS, meta: false, validateSchema: false }).compile(schema);
     return {
       "~standard": {
         version: 1,
@@ -43,12 +43,9 @@ export function jsonSchema(schema: object): StandardSchemaV1 {
     };
   } catch (error) {
     throw invalid(`is invalid: ${(error as Error).message}`);
-  } finally {
-    ajv.removeSchema(copy);
   }
 }
 
-/** Rejects unsupported keywords, and removes those that name a schema. */
 function checkKeywords(schema: unknown, depth: number): void {
   if (typeof schema !== "object" || schema === null) return;
   if (depth > SCHEMA_DEPTH) throw invalid(`is nested more than ${SCHEMA_DEPTH} levels deep`);
@@ -58,7 +55,6 @@ function checkKeywords(schema: unknown, depth: number): void {
   }
   for (const [keyword, value] of Object.entries(schema)) {
     if (UNSUPPORTED.has(keyword)) throw invalid(`uses '${keyword}', which is not supported`);
-    if (NAMES.has(keyword)) Reflect.deleteProperty(schema, keyword);
     if (DATA.has(keyword)) continue;
     if (BY_NAME.has(keyword) && typeof value === "object" && value !== null) {
       for (const each of Object.values(value)) checkKeywords(each, depth + 1);

@@ -89,7 +89,8 @@ test("capacity counts people, and somebody who is rejected receives nothing of t
   await trigger(bob, "duel", "move");
   await roomEvents(carol);
   expect(carol.heard.filter(({ type }) => type.startsWith("room_"))).toEqual([]);
-  await gateway.owner.request({ type: "leave_room", roomId: "duel" }, "ack");
+  await gateway.owner.close();
+  await bob.next("room_presence", ({ left }) => left?.length === 1);
   await joinRoom(carol, "duel");
 });
 

@@ -57,9 +57,9 @@ export class RoomSeat implements Transport, MemberUser {
   }
 
   /** Leaves all rooms. Call it once the connection has closed, and its messages are handled. */
-  close(): void {
+  close(end: { isLost: boolean }): void {
     this.#release?.();
-    this.client.close();
+    this.client.close(end);
   }
 
   write(bytes: Buffer): void {

@@ -2,9 +2,12 @@ import { once } from "node:events";
 import type { Socket } from "socket.io-client";
 import { expect, test } from "vitest";
 import { WebSocket } from "ws";
+import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { BOB, CAROL, joinRoom, OWNER, startRoomsGateway, trigger, VIEWER } from "../rooms/testing/rooms-gateway.ts";
 import { collect, nextEvent, openSocket } from "../rooms/testing/socket-io-client.ts";
+import { apiOf, OPERATOR } from "../tenants/testing/test-tenants.ts";
+import { SseClient } from "../testing/sse-client.ts";
 
 const predefinedRooms = { chat: { name: "Chat" } };
 const join = (socket: Socket, roomId = "chat") => socket.emitWithAck("dialogue:join", { roomId });
@@ -98,4 +101,24 @@ test("a client whose token expires continues with a new one, and misses nothing"
   await trigger(gateway.owner, "chat", "message", "missed");
   bob.connect();
   expect(await seen.until(1)).toEqual(["missed"]);
+});
+
+test("a suspended tenant loses its clients of rooms, and has its events again when it is resumed", async () => {
+  const gateway = await startRoomsGateway({ predefinedRooms, config: { operators: ["olga"] } });
+  const operator = apiOf(gateway.url, OPERATOR);
+  const [bob, other] = [openSocket(gateway.url, { auth: { token: BOB } }), openSocket(gateway.url, { auth: { token: "globex~gil" } })];
+  const [{ epoch }] = await Promise.all([joinRoom(gateway.owner, "chat"), join(bob), join(other)]);
+  const stream = await SseClient.open(`${gateway.url}/api/v1/rooms/chat/events`, { authorization: `Bearer ${CAROL}` });
+  await trigger(gateway.owner, "chat", "message", "before");
+  const ended = Promise.all([nextEvent(bob, "dialogue:error"), nextEvent(bob, "disconnect"), gateway.owner.closed, stream.ended]);
+  expect((await operator("POST", "tenants/acme/suspend", {})).status).toBe(200);
+  expect(await ended).toMatchObject([{ code: "TENANT_SUSPENDED" }, "io server disconnect", { code: CLOSE_CODES.TENANT_SUSPENDED }, {}]);
+  expect(await rejectionOf(bob.connect())).toBe("TENANT_SUSPENDED");
+  expect(await other.emitWithAck("dialogue:trigger", { roomId: "chat", event: "message" })).toMatchObject({ ok: true, seq: 1 });
+  expect((await operator("POST", "tenants/acme/resume", {})).status).toBe(200);
+  const again = openSocket(gateway.url, { auth: { token: BOB } });
+  const seen = collect(again);
+  expect(await again.emitWithAck("dialogue:join", { roomId: "chat", afterSeq: 0, epoch })).toMatchObject({ resume: "continued" });
+  await gateway.call(BOB, "POST", "/chat/events", { event: "message", data: "after" });
+  expect(await seen.until(2)).toEqual(["before", "after"]);
 });

@@ -10,7 +10,8 @@ export interface SocketOwner {
   received(socket: GatewaySocket, connection: ClientConnection, frame: Buffer, isBinary: boolean): void;
   /** A frame exceeded the size limit; the socket is about to close. */
   receivedTooMuch(connection: ClientConnection): void;
-  closed(connection: ClientConnection): void;
+  /** @param code close code of the client */
+  closed(connection: ClientConnection, code: number): void;
 }
 
 /**
@@ -47,9 +48,9 @@ function onPong(this: WebSocket): void {
   if (connection !== undefined) connection.lastHeard = performance.now();
 }
 
-function onClose(this: WebSocket): void {
+function onClose(this: WebSocket, code: number): void {
   const { connection, owner } = this as GatewaySocket;
-  if (connection !== undefined) owner?.closed(connection);
+  if (connection !== undefined) owner?.closed(connection, code);
 }
 
 /** Ignores errors: all are caused by the client, and the library closes the socket. */

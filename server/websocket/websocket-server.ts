@@ -29,6 +29,9 @@ import { limitPayload } from "./payload-limit.ts";
 import { refuseHandshake, refuseUpgrade } from "./refuse-upgrade.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
 
+/** Close codes of a client that does not intend to reconnect: normal closure, and none. */
+const DELIBERATE_CLOSES = new Set([1000, 1005]);
+
 export interface WebSocketServerOptions {
   pipeline: MessagePipeline<ClientConnection>;
   guard: UpgradeGuard;
@@ -152,13 +155,13 @@ export class GatewayWebSocketServer implements SocketOwner {
     );
   }
 
-  closed(connection: ClientConnection): void {
+  closed(connection: ClientConnection, code: number): void {
     this.#connections.delete(connection);
     this.#options.onConnections(this.#connections.size);
     this.#options.heartbeat.remove(connection);
     this.#options.admission.dismiss(connection);
     // Events that the client has sent before it closed the connection still reach their rooms.
-    this.#queues.get(connection)?.add(0, async () => connection.rooms?.close());
+    this.#queues.get(connection)?.add(0, async () => connection.rooms?.close({ isLost: !DELIBERATE_CLOSES.has(code) }));
     if (this.#connections.size === 0) for (const resolve of this.#whenEmpty.splice(0)) resolve();
   }
 }
