@@ -12,6 +12,7 @@ const SESSION = `${SESSIONS}/{sessionId}`;
 const DEVICE = "/api/v1/me/devices/{deviceId}";
 const INBOX_ITEM = "/api/v1/inbox/{itemId}";
 const FILE = "/api/v1/files/{fileId}";
+const UPLOAD = "/api/v1/uploads/{uploadId}";
 const SKILL = "/api/v1/skills/{skillId}";
 const PROJECT = "/api/v1/projects/{projectId}";
 const ROOM = "/api/v1/rooms/{roomId}";
@@ -102,8 +103,19 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
   await rest.expect(200, `GET ${FILE}`, [fileId]);
   await rest.expect(200, `GET ${FILE}/content`, [fileId]);
   await rest.expect(206, `GET ${FILE}/content`, [fileId], { headers: { range: "bytes=1-" } });
+  const { body: link } = await rest.expect(200, `POST ${FILE}/sign`, [fileId], { body: {} });
+  await rest.expect(200, "GET /api/v1/links/{token}", [String(link["token"])]);
   await rest.expect(204, `DELETE ${FILE}`, [fileId]);
   await rest.expect(404, `GET ${FILE}`, [fileId]);
+  await rest.expect(200, `POST ${FILE}/restore`, [fileId]);
+  await rest.expect(200, "GET /api/v1/files/usage");
+  const { body: upload } = await rest.expect(201, "POST /api/v1/uploads", [], { headers: { "upload-length": "6" } });
+  const uploadId = String(upload["id"]);
+  const part = { "content-type": "application/offset+octet-stream", "upload-offset": "0" };
+  await rest.expect(204, `PATCH ${UPLOAD}`, [uploadId], { body: "a", headers: part });
+  await rest.expect(200, "GET /api/v1/uploads");
+  await rest.expect(200, `GET ${UPLOAD}`, [uploadId]);
+  await rest.expect(204, `DELETE ${UPLOAD}`, [uploadId]);
 
   const skill = new FormData();
   skill.append("file", new Blob(["---\nname: pdf\ndescription: Reads PDF files.\n---\n"]), "SKILL.md");

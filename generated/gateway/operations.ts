@@ -2349,7 +2349,7 @@ export interface UploadsOperations<Call> {
    */
   readonly create: (input: UploadsCreateInput, call: Call) => Promise<UploadsCreateResult>;
 
-  /** Returns the progress of an upload. Clients of the tus protocol send `HEAD`. */
+  /** Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`. */
   readonly read: (input: UploadsReadInput, call: Call) => Promise<UploadsReadResult>;
 
   /**

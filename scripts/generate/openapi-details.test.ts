@@ -51,7 +51,7 @@ test.each(OPERATIONS)(
   "%s has an example for each of its required parameters, of their types",
   (_, operation, { parameters = [] }, { name }) => {
     for (const { wireName, schema } of operation.parameters.filter(({ required }) => required)) {
-      const { example } = parameters.find((parameter) => parameter.name === wireName) ?? {};
+      const { example } = parameters.find((parameter) => parameter.name?.toLowerCase() === wireName.toLowerCase()) ?? {};
       const judge =
         schema.$ref === undefined
           ? new Ajv2020({ strict: false }).compile(schema)

@@ -68,7 +68,7 @@ function exemplifyParameters(
   full: Examples,
 ): void {
   for (const parameter of parameters) {
-    const model = operation.parameters.find(({ wireName }) => wireName === parameter.name);
+    const model = operation.parameters.find(({ wireName }) => wireName.toLowerCase() === parameter.name?.toLowerCase());
     if (model?.required) parameter.example = sampleOf(model, protocol, full);
   }
 }

@@ -23,7 +23,7 @@ import { parseJson } from "../pipeline/decode.ts";
 import { canonicalId } from "../request/authorize.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { SSE_TYPE } from "../sessions/event-streams.ts";
-import { TUS_HEADERS, UPLOADS_PATH } from "../uploads/tus-protocol.ts";
+import { applyTus } from "../uploads/tus-protocol.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
 import { addConsole } from "./console.ts";
 import { addDocs } from "./docs.ts";
@@ -98,7 +98,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       const { server, onUpgrade } = options;
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
         request.url = proxies.localUrl(request.url ?? "/");
-        if (request.url.startsWith(UPLOADS_PATH)) response.setHeaders(TUS_HEADERS);
+        applyTus(request, response);
         const isSocketIo = isSocketIoPath(request.url);
         // Clients of Socket.IO often set `withCredentials`. No cookie authenticates them.
         if (isSocketIo) response.setHeader("access-control-allow-credentials", "true");

@@ -89,6 +89,8 @@ test("an empty environment starts dev mode on a loopback address", () => {
     unusedOtelVariables: [],
     serviceName: "diminuendo",
     reminderMs: 30_000,
+    bucket: null,
+    maxFileQuota: null,
   });
 });
 

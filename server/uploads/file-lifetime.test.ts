@@ -88,7 +88,7 @@ test("a link works without a token until it expires, and not while its file is d
 });
 
 test("a link ends with the access of its signer", async () => {
-  const { gateway, ada, member } = await startFilesGateway({ withTokens: true });
+  const { gateway, ada, member } = await startFilesGateway();
   const id = await ada.upload("a");
   const byMember = (await (await member("vera", "viewer")).sign(id)).url;
   const key = (await ada.ask<{ id: string; key: string }>("POST", "/api-keys", { name: "CI", permissions: ["file:read"] })).body;

@@ -25,8 +25,13 @@ export class ResumableOperations implements rest.UploadsOperations<Call> {
 
   async read({ uploadId, tusResumable }: rest.UploadsReadInput, call: Call) {
     checkVersion(tusResumable);
-    const upload = await this.#uploads.read(call, uploadId);
-    return { status: 200, headers: { ...progressOf(upload), "upload-length": String(upload.size) }, body: upload } as const;
+    const { upload, metadata } = await this.#uploads.read(call, uploadId);
+    const headers = {
+      ...progressOf(upload),
+      "upload-length": String(upload.size),
+      ...(metadata !== "" && { "upload-metadata": metadata }),
+    };
+    return { status: 200, headers, body: upload } as const;
   }
 
   async append({ uploadId, tusResumable, uploadOffset, body }: rest.UploadsAppendInput, call: Call) {

@@ -29,8 +29,8 @@ test("bytes of a lost connection stay, and a new request takes over from one tha
   expect(await ada.list()).toMatchObject([{ id, name: "a.txt", mimeType: "text/plain", hash: hashOf("onetwoend") }]);
   // A client that has missed the last response finds the upload complete.
   const { status, headers } = await ada.ask("HEAD", `/uploads/${id}`);
-  const named = ["upload-offset", "upload-length", "tus-resumable", "cache-control"].map((name) => headers.get(name));
-  expect([status, ...named]).toEqual([200, "9", "9", "1.0.0", "no-store"]);
+  const named = ["upload-offset", "upload-length", "tus-resumable", "cache-control", "upload-metadata"].map((name) => headers.get(name));
+  expect([status, ...named]).toEqual([200, "9", "9", "1.0.0", "no-store", "filename Li4vYS50eHQ="]);
   expect([(await ada.append(id, 9, "")).status, (await ada.append(id, 9, "x")).status]).toEqual([204, 413]);
   expect((await ada.ask("DELETE", `/uploads/${id}`)).status).toBe(204);
   expect((await ada.content(id)).bytes.toString()).toBe("onetwoend");
@@ -61,7 +61,7 @@ test("a request that is wrong changes nothing, and only the user who began an up
     expect((await other.ask("GET", "/uploads")).body).toEqual({ items: [], nextCursor: null });
   }
   expect((await ada.ask("GET", "/uploads")).body).toMatchObject({ items: [{ id, offset: 3, size: 6 }] });
-  await ada.append(id, 3, "def");
+  await ada.ask("POST", `/uploads/${id}`, Buffer.from("def"), { ...BYTES_TYPE, "upload-offset": "3", "x-http-method-override": "PATCH" });
   expect(await ada.list()).toMatchObject([{ hash: hashOf("abcdef") }]);
 });
 

@@ -23,6 +23,7 @@ interface UploadRow {
   mime_type: string | null;
   size: number;
   fingerprint: string | null;
+  metadata: string;
   purpose: Purpose;
   created_by: string;
   created_at: number;
@@ -67,7 +68,7 @@ export class ResumableUploads {
     const commit = await this.#uploads.quota.admit(tenantId, size);
     const now = this.#now();
     const row: UploadRow = {
-      ...{ id: randomUUID(), name, mime_type: mimeType, size, fingerprint, purpose, created_by: userId },
+      ...{ id: randomUUID(), name, mime_type: mimeType, size, fingerprint, metadata: metadata.header, purpose, created_by: userId },
       ...{ created_at: now, expires_at: now + LIMITS.resumableUploadTime, is_finished: size === 0 ? 1 : 0 },
     };
     const columns = Object.keys(row);
@@ -85,11 +86,12 @@ export class ResumableUploads {
     return upload;
   }
 
-  /** Returns an upload of the caller. @throws GatewayError NOT_FOUND */
-  async read(call: Call, uploadId: string): Promise<ResumableUpload> {
+  /** Returns an upload of the caller, and its `Upload-Metadata`. @throws GatewayError NOT_FOUND */
+  async read(call: Call, uploadId: string): Promise<{ upload: ResumableUpload; metadata: string }> {
     // The length comes first: the file is removed once the row says that the upload is finished.
     const length = await this.#partial.lengthOf(this.#pathOf(call.membership.tenantId, uploadId));
-    return present(await this.#find(call, uploadId), length);
+    const row = await this.#find(call, uploadId);
+    return { upload: present(row, length), metadata: row.metadata };
   }
 
   /** Returns the unfinished uploads of the caller, newest first. @param before `number` of the last upload of the previous page */

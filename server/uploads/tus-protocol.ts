@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { PATHS } from "../../generated/gateway/paths.ts";
 import { GatewayError, invalidField } from "../request/gateway-error.ts";
@@ -12,7 +13,7 @@ const VALUE_LENGTH = 255;
 export const UPLOADS_PATH = PATHS["Uploads.create"];
 
 /** Headers of all responses below `UPLOADS_PATH`, including errors and those to `OPTIONS`. */
-export const TUS_HEADERS = new Map([
+const TUS_HEADERS = new Map([
   ["tus-resumable", VERSION],
   ["tus-version", VERSION],
   ["tus-extension", "creation,expiration,termination"],
@@ -29,6 +30,17 @@ export interface UploadMetadata {
   readonly mimeType: string | null;
   readonly fingerprint: string | null;
   readonly purpose: Purpose;
+  /** The header as it was sent. */
+  readonly header: string;
+}
+
+/** Applies the rules of the protocol that precede routing, if a request is about uploads. */
+export function applyTus(request: IncomingMessage, response: ServerResponse): void {
+  if (!request.url?.startsWith(UPLOADS_PATH)) return;
+  response.setHeaders(TUS_HEADERS);
+  // For clients that cannot send these methods, such as those of Java.
+  const method = request.headers["x-http-method-override"];
+  if (request.method === "POST" && (method === "PATCH" || method === "DELETE")) request.method = method;
 }
 
 /** Checks `Tus-Resumable`. A client that is not written for tus may omit it. @throws GatewayError PRECONDITION_FAILED */
@@ -63,6 +75,7 @@ export function readMetadata(header = ""): UploadMetadata {
     name: cleanFileName(filename ?? name ?? ""),
     mimeType: (filetype ?? type)?.slice(0, VALUE_LENGTH) ?? null,
     fingerprint,
+    header,
     purpose: purpose ?? (keep === "true" ? "keep" : "prompt"),
   };
 }

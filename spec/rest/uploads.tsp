@@ -87,7 +87,7 @@ interface Uploads {
     @body body: ResumableUpload;
   } | Problem;
 
-  /** Returns the progress of an upload. Clients of the tus protocol send `HEAD`. */
+  /** Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`. */
   @get
   @route("/{uploadId}")
   @permission(Permission.fileWrite)

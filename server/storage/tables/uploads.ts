@@ -18,6 +18,8 @@ export const UPLOAD_TABLES = `
     mime_type TEXT,
     size INTEGER NOT NULL,
     fingerprint TEXT,
+    -- The header Upload-Metadata, which the protocol returns as it was sent.
+    metadata TEXT NOT NULL,
     -- prompt, keep or import
     purpose TEXT NOT NULL,
     created_by TEXT NOT NULL,

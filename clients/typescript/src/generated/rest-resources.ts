@@ -2261,7 +2261,7 @@ export class UploadsRest {
   }
 
   /**
-   * Returns the progress of an upload. Clients of the tus protocol send `HEAD`.
+   * Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`.
    *
    * Requires `file:write`. `GET /api/v1/uploads/{uploadId}`.
    */

@@ -2187,7 +2187,7 @@ class UploadsOperations:
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
     ) -> ResumableUpload:
-        """Returns the progress of an upload. Clients of the tus protocol send `HEAD`.
+        """Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`.
 
         `GET /api/v1/uploads/{uploadId}`. Requires `file:write`.
 
