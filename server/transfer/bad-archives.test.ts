@@ -18,7 +18,7 @@ test("a dry run names each bad entry, and the import adds the rest and writes no
   ];
   const workspace = `sessions/${good}/workspace/`;
   const changed = { type: "file_changed", iteration: 1, size: 1, hash: sha256("x"), change: "created" };
-  const call = { type: "tool_call", toolCallId: "1", toolName: "t", args: JSON.parse(`${'{"a":'.repeat(200)}1${"}".repeat(200)}`) };
+  const call = { type: "tool_call", toolCallId: "1", toolName: "t", input: JSON.parse(`${'{"a":'.repeat(200)}1${"}".repeat(200)}`) };
   const withTwoKeys = sessionOf(twice, "twice");
   const events = `sessions/${twice}/events.jsonl`;
   withTwoKeys[events] = String(withTwoKeys[events]).replace("{", '{"type":"turn_error","text":7,');

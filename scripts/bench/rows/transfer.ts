@@ -28,6 +28,8 @@ const FILE_UNITS = 16_000;
 /** Pause between two echo turns, and between two requests for the progress, in ms. */
 const [TURN_PAUSE_MS, POLL_MS] = [20, 50];
 const IDLE_MS = 2000;
+/** Processor time in a second below which the gateway is idle, in µs. */
+const IDLE_US = 30_000;
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const SOURCES = globSync("server/**/*.ts", { cwd: ROOT })
@@ -59,7 +61,9 @@ process.exit(0);
 
 async function measure(gateway: GatewayProcess, sessionId: string, direction: "import" | "export", body: object): Promise<Figure[]> {
   const used = () => processorTime([gateway.child.pid ?? 0]);
-  const before = await used();
+  // The search index follows an import in the background.
+  let before = await used();
+  for (let earlier = -IDLE_US; before - earlier >= IDLE_US; before = await setTimeout(1000).then(used)) earlier = before;
   const ending = (async () => {
     let job = await call<Export | Import>(gateway, `${direction}s`, body);
     while (job.endedAt === undefined) job = await setTimeout(POLL_MS).then(() => call(gateway, `${direction}s/${job.id}`));
@@ -142,8 +146,8 @@ function turnEvents(): DurableEventBody[] {
   return [
     { type: "turn_started", turnId, text: text(300), userId: "bench" },
     { type: "tool_call_start", turnId, toolCallId, toolName: "read" },
-    { type: "tool_call", turnId, toolCallId, toolName: "read", args: { path: "0.ts" } },
-    { type: "tool_result", turnId, toolCallId, toolName: "read", output: text(2500) },
+    { type: "tool_call", turnId, toolCallId, toolName: "read", input: { path: "0.ts" } },
+    { type: "tool_result", turnId, toolCallId, output: text(2500) },
     ...deltas.map((delta) => ({ type: "text_delta", turnId, text: delta }) as const),
     { type: "turn_complete", turnId, finalText: deltas.join(""), stopReason: "end_turn", usage: { inputTokens: 1000, outputTokens: 300 } },
   ];

@@ -18,15 +18,14 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
   const value = parsedJson(text);
   if (value === undefined) throw new TransferError("The text is not valid JSON.");
   // Values from clients have this limit, and events and records put a few levels around them.
-  if (isDeeper(value, 2 * LIMITS.jsonDepth)) throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
+  if (typeof value === "object" && value !== null && isDeeper(value, 2 * LIMITS.jsonDepth)) throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
   if (validate(value)) return value as Value;
   const [{ path, message } = { path: "", message: "is not valid" }] = explain(validate.errors);
   throw new TransferError(`${path === "" ? "The value" : `The field ${path}`} ${truncate(message, REASON_LENGTH)}.`);
 }
 
-function isDeeper(value: unknown, levels: number): boolean {
-  if (typeof value !== "object" || value === null) return false;
+function isDeeper(value: object, levels: number): boolean {
   if (levels === 0) return true;
-  for (const name in value) if (isDeeper((value as Record<string, unknown>)[name], levels - 1)) return true;
+  for (const inner of Object.values(value)) if (typeof inner === "object" && inner !== null && isDeeper(inner, levels - 1)) return true;
   return false;
 }

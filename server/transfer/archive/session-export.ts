@@ -28,6 +28,10 @@ export interface SessionExportOptions {
 
 const HASH = new RegExp(SCALARS.ContentHash.pattern);
 
+/** Number of events that are read at once. Each may have `eventBytes`. */
+const PAGE_EVENTS = 256;
+/** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
+const LINES = "SELECT CAST(group_concat(json, char(10)) || char(10) AS BLOB) FROM events WHERE seq > ? AND seq <= ?";
 /** Events from the last start or end of a turn on. */
 const LAST_TURN = `
   SELECT json FROM events WHERE seq >= (
@@ -39,7 +43,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const { layout, limits, tally, add } = options;
   const { id } = record;
   const names = sessionEntries(id);
-  add(names.events, linePieces(eventsOf(layout, id)));
+  add(names.events, logPieces(layout, id));
   for (const hash of versionsOf(layout, id)) add(names.versions + hash, readFilePieces(layout.blob(id, hash)));
   const baseline = await baselineOf(layout, id);
   const content = join(layout.baseline(id), "content");
@@ -76,7 +80,7 @@ export function atRest({ owner, name, ref, state }: SessionRepository): SessionR
 }
 
 /** Reads a log as of one moment, and ends what is open in it. */
-function* eventsOf(layout: Layout, sessionId: string): Generator<string> {
+function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
   const path = layout.sessionDatabase(sessionId);
   if (!existsSync(path)) return;
   // A connection that is read-only would leave the files of the write-ahead log behind.
@@ -85,13 +89,14 @@ function* eventsOf(layout: Layout, sessionId: string): Generator<string> {
     database.exec("PRAGMA query_only = ON; BEGIN");
     const totals = database.prepare("SELECT * FROM session").get() as StoredTotals | undefined;
     if (totals === undefined) return;
-    const texts = (sql: string) => database.prepare(sql).pluck().iterate() as Iterable<string>;
-    yield* texts("SELECT json FROM events ORDER BY seq");
+    const lines = database.prepare<[number, number], Buffer | null>(LINES).pluck();
+    for (let after = 0; after < totals.last_seq; after += PAGE_EVENTS) yield lines.get(after, after + PAGE_EVENTS) ?? Buffer.alloc(0);
     let openTurn: ReadTurn | null = null;
-    for (const json of texts(LAST_TURN)) openTurn = trackTurn(openTurn, JSON.parse(json) as DurableEvent);
-    for (const [index, event] of logEnding(totals.status, openTurn).entries()) {
-      yield wellFormedJson(serializeDurable(event, logHead(sessionId, totals.last_seq + 1 + index, totals.updated_at)));
+    for (const json of database.prepare<[], string>(LAST_TURN).pluck().iterate()) {
+      openTurn = trackTurn(openTurn, JSON.parse(json) as DurableEvent);
     }
+    const headOf = (index: number) => logHead(sessionId, totals.last_seq + 1 + index, totals.updated_at);
+    yield* linePieces(logEnding(totals.status, openTurn).map((event, index) => wellFormedJson(serializeDurable(event, headOf(index)))));
   } finally {
     database.close();
   }
