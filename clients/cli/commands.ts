@@ -8,6 +8,7 @@ import { RESOURCES_COMMANDS } from "./definitions/resources-commands.ts";
 import { ROOMS_COMMANDS } from "./definitions/rooms-commands.ts";
 import { SESSIONS_COMMANDS } from "./definitions/sessions-commands.ts";
 import { TENANTS_COMMANDS } from "./definitions/tenants-commands.ts";
+import { TRANSFER_COMMANDS } from "./definitions/transfer-commands.ts";
 import { UPLOADS_COMMANDS } from "./definitions/uploads-commands.ts";
 
 /** All commands, for parsing, help and completion. `commands/main.ts` and `diminuendo.js` run them. */
@@ -17,6 +18,7 @@ export const COMMANDS: readonly Command[] = [
   ...UPLOADS_COMMANDS,
   ...PEOPLE_COMMANDS,
   ...RESOURCES_COMMANDS,
+  ...TRANSFER_COMMANDS,
   ...BACKGROUND_COMMANDS,
   ...ROOMS_COMMANDS,
   ...REPORTS_COMMANDS,

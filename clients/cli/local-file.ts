@@ -1,5 +1,8 @@
-import { open, stat } from "node:fs/promises";
+import { randomUUID } from "node:crypto";
+import { createWriteStream } from "node:fs";
+import { open, rename, rm, stat } from "node:fs/promises";
 import { basename, resolve } from "node:path";
+import { pipeline } from "node:stream/promises";
 import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "../typescript/src/index.ts";
 import { sizeText } from "../typescript/src/view/size-text.ts";
 import { CommandError } from "./failure.ts";
@@ -40,15 +43,30 @@ export async function localFile(path: string): Promise<LocalFile | null> {
 
 /** Uploads a file, and continues an earlier upload of it. Shows the progress on a terminal. */
 export async function uploadLocalFile(rest: RestClient, file: LocalFile, options: UploadOptions = {}): Promise<UploadedFile> {
-  const { stderr } = process;
-  const show = (text: string) => {
-    if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, stderr.columns - 1)}`);
-  };
   const onProgress = (sent: number) =>
-    show(`${oneLine(file.name, NAME_LENGTH)}  ${Math.floor((100 * sent) / (file.size || 1))}% of ${sizeText(file.size)}`);
+    showProgress(`${oneLine(file.name, NAME_LENGTH)}  ${Math.floor((100 * sent) / (file.size || 1))}% of ${sizeText(file.size)}`);
   try {
     return await rest.uploadFile(file, { resumeKey: file.resumeKey, onProgress, ...options });
   } finally {
-    show("");
+    showProgress("");
   }
+}
+
+/** Writes a download to a file. One that fails leaves an existing file unchanged. */
+export async function saveDownload(content: AsyncIterable<Uint8Array>, path: string, mode = 0o666): Promise<void> {
+  // A device or a pipe must not be replaced.
+  if ((await stat(path).catch(() => null))?.isFile() === false) return pipeline(content, createWriteStream(path));
+  const temporary = `${path}.${randomUUID().slice(0, 8)}.part`;
+  try {
+    await pipeline(content, createWriteStream(temporary, { flags: "wx", mode }));
+    await rename(temporary, path);
+  } finally {
+    await rm(temporary, { force: true });
+  }
+}
+
+/** Replaces the line of progress on a terminal. An empty text removes it. */
+export function showProgress(text: string): void {
+  const { stderr } = process;
+  if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, stderr.columns - 1)}`);
 }

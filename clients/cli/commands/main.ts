@@ -96,6 +96,8 @@ const RUN: Readonly<Record<string, (line: CommandLine) => Promise<ExitCode>>> = 
   "rooms uninvite": async (line) => (await import("./rooms.ts")).uninvite(line),
   "rooms send": async (line) => (await import("./room-events.ts")).send(line),
   "rooms watch": async (line) => (await import("./room-events.ts")).watch(line),
+  export: async (line) => (await import("./transfer.ts")).exportArchive(line),
+  import: async (line) => (await import("./transfer.ts")).importArchive(line),
   "jobs list": async (line) => (await import("./jobs.ts")).list(line),
   "jobs show": async (line) => (await import("./jobs.ts")).show(line),
   "jobs cancel": async (line) => (await import("./jobs.ts")).cancel(line),

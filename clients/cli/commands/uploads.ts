@@ -1,14 +1,10 @@
-import { randomUUID } from "node:crypto";
-import { createWriteStream } from "node:fs";
-import { rename, rm, stat } from "node:fs/promises";
-import { pipeline } from "node:stream/promises";
 import { type RestClient, RestError } from "../../typescript/src/index.ts";
 import { sizeText } from "../../typescript/src/view/size-text.ts";
 import { UsageError } from "../arguments.ts";
 import type { CommandLine } from "../command-line.ts";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
 import { CommandError } from "../failure.ts";
-import { localFile, uploadLocalFile } from "../local-file.ts";
+import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";
 import { columns, print, printBody, printJson } from "../output.ts";
 import { oneLine } from "../style.ts";
 import { restClient } from "./rest-client.ts";
@@ -53,7 +49,7 @@ export async function get(line: CommandLine): Promise<ExitCode> {
   const rest = restClient(line);
   const { body: response } = await rest.files.content({ fileId: await idOf(line, rest.files.list(PAGE)) });
   const output = line.text("output");
-  if (output !== undefined) await save(response, output);
+  if (output !== undefined) await saveDownload((response.body ?? []) as AsyncIterable<Uint8Array>, output);
   else if (!process.stdout.isTTY || response.headers.get("content-type")?.startsWith("text/")) await printBody(response);
   else {
     await response.body?.cancel();
@@ -116,20 +112,6 @@ async function deleteFileOrUpload(rest: RestClient, id: string, permanent: boole
     if (!isMissing || !(await all(rest.uploads.list(PAGE))).some((upload) => upload.id === id.toLowerCase())) throw error;
     await rest.uploads.delete({ uploadId: id });
     return "Discarded the unfinished upload.";
-  }
-}
-
-/** Writes a download to a file. One that fails leaves an existing file unchanged. */
-async function save({ body }: Response, path: string): Promise<void> {
-  const content = (body ?? []) as AsyncIterable<Uint8Array>;
-  // A device or a pipe must not be replaced.
-  if ((await stat(path).catch(() => null))?.isFile() === false) return pipeline(content, createWriteStream(path));
-  const temporary = `${path}.${randomUUID().slice(0, 8)}.part`;
-  try {
-    await pipeline(content, createWriteStream(temporary, { flags: "wx" }));
-    await rename(temporary, path);
-  } finally {
-    await rm(temporary, { force: true });
   }
 }
 

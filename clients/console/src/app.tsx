@@ -109,6 +109,7 @@ const LATER = {
   integrations: async () => (await import("./integrations/integrations-page.tsx")).IntegrationsPage,
   tenants: async () => (await import("./tenants/tenants-page.tsx")).TenantsPage,
   uploads: async () => (await import("./uploads/uploads-page.tsx")).UploadsPage,
+  moving: async () => (await import("./moving/moving-page.tsx")).MovingPage,
   webhooks: async () => (await import("./webhooks/webhooks-page.tsx")).WebhooksPage,
   credentials: async () => (await import("./credentials/credentials-page.tsx")).CredentialsPage,
   usage: async () => (await import("./usage/usage-page.tsx")).UsagePage,

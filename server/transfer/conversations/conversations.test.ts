@@ -62,6 +62,7 @@ test("the JSON of Claude is read as an array, as lines and in UTF-16, and each c
   expect(await ada.conversation(session?.id ?? "")).toEqual([
     ...["user: Name a prime", "agent: Seven.\n\nOr eleven.", "user: An even one", "agent: Two."],
   ]);
+  await expect.poll(() => ada.call("GET", "search?q=eleven")).toMatchObject({ items: [{ subject: `sessions/${session?.id}` }] });
   const again = await ada.import(Buffer.from(`\ufeff${JSON.stringify([CLAUDE], null, 2).slice(0, -1)}`, "utf16le"));
   expect([countsOf(again), again.problems]).toEqual([{ sessions: "1 existing, 1 failed" }, [expect.stringContaining("ends too early")]]);
 });

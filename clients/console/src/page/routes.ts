@@ -12,6 +12,7 @@ const ADDRESSES = {
   uploads: "settings/files",
   keys: "settings/keys",
   integrations: "settings/integrations",
+  moving: "settings/export",
   webhooks: "settings/webhooks",
   tenants: "settings/tenants",
   credentials: "settings/credentials",

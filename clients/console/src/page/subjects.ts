@@ -16,6 +16,9 @@ export function routeAbout(subject: string): Route | null {
       return { page: "jobs" };
     case "files":
       return { page: "uploads" };
+    case "exports":
+    case "imports":
+      return { page: "moving" };
     case "webhooks":
       return { page: "webhooks" };
     case "billing":

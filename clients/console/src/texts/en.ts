@@ -240,6 +240,7 @@ export const text = {
   apiKeys: "API keys",
   integrations: "Integrations",
   filesPage: "Files",
+  moving: "Export and import",
   webhooks: "Webhooks",
   tenants: "Tenants",
   credentials: "Credentials",

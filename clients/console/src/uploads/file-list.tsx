@@ -8,8 +8,6 @@ import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { attempt } from "../page/problems.ts";
-import { ROOT } from "../page/root.ts";
-import { saveFrom } from "../page/save-file.ts";
 import { text as general } from "../texts/en.ts";
 import { dateOf } from "../texts/format.ts";
 import { containsWords } from "../texts/search.ts";
@@ -17,6 +15,7 @@ import { uploadsText as text } from "../texts/uploads.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { download } from "./download.ts";
 import { LinkDialog } from "./link-dialog.tsx";
 import { fileChanges } from "./transfers.ts";
 
@@ -116,13 +115,6 @@ function FileRow({ file, creator, onTask }: FileRowProperties): JSX.Element {
       </Menu>
     </div>
   );
-}
-
-/** Downloads a file by a link, so that the browser streams it to the disk. */
-async function download({ id: fileId, name }: UploadedFile): Promise<void> {
-  const { body } = await rest.files.sign({ fileId, body: {} });
-  // Browsers save under a given name only from the origin of the page, which may differ from the public URL.
-  saveFrom(new URL(`api/v1/links/${body.token}`, ROOT).href, name);
 }
 
 async function changed(change: Promise<unknown>, outcome: string): Promise<void> {

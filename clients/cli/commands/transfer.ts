@@ -1,0 +1,174 @@
+import { createHash } from "node:crypto";
+import { access, constants, stat } from "node:fs/promises";
+import { dirname } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import {
+  ConnectionLostError,
+  type Export,
+  GatewayError,
+  type Import,
+  type RestClient,
+  type TransferProblem,
+  type UploadedFile,
+} from "../../typescript/src/index.ts";
+import { sizeText } from "../../typescript/src/view/size-text.ts";
+import { isOpen, positionOf, summaryOf } from "../../typescript/src/view/transfer-text.ts";
+import { UsageError } from "../arguments.ts";
+import type { CommandLine } from "../command-line.ts";
+import { EXIT, type ExitCode } from "../exit-codes.ts";
+import { CommandError, reasonOf } from "../failure.ts";
+import { localFile, saveDownload, showProgress, uploadLocalFile } from "../local-file.ts";
+import { print, printJson, styleOf } from "../output.ts";
+import { harmless } from "../style.ts";
+import { restClient } from "./rest-client.ts";
+
+const PAGE = { limit: 200 };
+/** Shortest and longest time between two requests for the progress, in ms. */
+const POLL_MS = { first: 50, most: 1000 };
+/** Time for which the gateway may be unreachable, in ms. Its jobs continue after a restart. */
+const PATIENCE_MS = 120_000;
+
+export async function exportArchive(line: CommandLine): Promise<ExitCode> {
+  const rest = restClient(line);
+  const path = line.argument(0);
+  const sessionId = line.text("session");
+  if (sessionId !== undefined && line.has("sessions")) throw new UsageError("Use either --session or --sessions.");
+  await checkWritable(path);
+  const what = line.has("sessions") ? "sessions" : "tenant";
+  const { body } = await rest.exports.create({ body: sessionId === undefined ? { what } : { what: "session", sessionId } });
+  const ended = await follow(rest, body, async () => (await rest.exports.read({ exportId: body.id })).body);
+  if (ended === null) return EXIT.interrupted;
+  const { file } = ended;
+  if (file !== undefined) {
+    await download(rest, file, path);
+    await discard(rest, file);
+  }
+  const saved = file === undefined ? [] : [`Saved ${path} (${sizeText(file.size)}).`];
+  return printResult(ended, rest.exports.problems({ exportId: ended.id, ...PAGE }), saved, line);
+}
+
+export async function importArchive(line: CommandLine): Promise<ExitCode> {
+  const rest = restClient(line);
+  const local = await localFile(line.argument(0));
+  if (local === null) throw new CommandError(`There is no file ${line.argument(0)}. Give a ZIP archive, or conversations.json.`);
+  const agentType = line.text("agent");
+  const options = { dryRun: line.has("dry-run"), copyExisting: line.has("copy"), ...(agentType === undefined ? {} : { agentType }) };
+  const file = await uploadLocalFile(rest, local, { purpose: "import" });
+  const { body } = await rest.imports.create({ body: { fileId: file.id, ...options } }).catch(async (error: unknown) => {
+    await discard(rest, file);
+    throw error;
+  });
+  const ended = await follow(rest, body, async () => (await rest.imports.read({ importId: body.id })).body);
+  await discard(rest, file);
+  if (ended === null) return EXIT.interrupted;
+  return printResult(ended, rest.imports.problems({ importId: ended.id, ...PAGE }), nextSteps(ended), line);
+}
+
+/** Shows the progress of a job until it has ended. Ctrl-C cancels it, and the result is null. */
+async function follow<View extends Export | Import>(rest: RestClient, begun: View, read: () => Promise<View>): Promise<View | null> {
+  let isInterrupted = false;
+  const interrupt = () => {
+    isInterrupted = true;
+  };
+  process.once("SIGINT", interrupt);
+  try {
+    let view: View = begun;
+    let readAt = performance.now();
+    for (let delay = POLL_MS.first; isOpen(view); delay = Math.min(POLL_MS.most, delay * 1.2)) {
+      const state = view.error === undefined ? (view.message ?? "Waiting") : `Waiting for another attempt: ${view.error}`;
+      showProgress(`${String(Math.floor(view.progress * 100)).padStart(3)}%  ${harmless(state)}`);
+      await setTimeout(delay);
+      if (isInterrupted) return await cancel(rest, view.id);
+      try {
+        view = await read();
+        readAt = performance.now();
+      } catch (error) {
+        const isTemporary = error instanceof ConnectionLostError || (error instanceof GatewayError && error.retryable);
+        if (!isTemporary || performance.now() - readAt > PATIENCE_MS) throw error;
+      }
+    }
+    return view;
+  } finally {
+    process.off("SIGINT", interrupt);
+    showProgress("");
+  }
+}
+
+async function cancel(rest: RestClient, jobId: string): Promise<null> {
+  const outcome = await rest.jobs.cancel({ jobId }).then(
+    () => "Cancelled.",
+    (error: unknown) => `The job ${jobId} was not cancelled: ${reasonOf(error)}`,
+  );
+  showProgress("");
+  process.stderr.write(`${outcome}\n`);
+  return null;
+}
+
+/** Fails before the gateway does any work. @throws CommandError */
+async function checkWritable(path: string): Promise<void> {
+  if ((await stat(path).catch(() => null))?.isDirectory()) throw new CommandError(`${path} is a folder. Give the name of a file.`);
+  await access(dirname(path), constants.W_OK).catch(() => {
+    throw new CommandError(`The folder ${dirname(path)} does not exist, or cannot be written to.`);
+  });
+}
+
+/** Writes an archive to a file, if it arrives with its hash. */
+async function download(rest: RestClient, { id: fileId, size, hash }: UploadedFile, path: string): Promise<void> {
+  const { body: response } = await rest.files.content({ fileId });
+  async function* verified() {
+    const digest = createHash("sha256");
+    let received = 0;
+    for await (const piece of (response.body ?? []) as AsyncIterable<Uint8Array>) {
+      digest.update(piece);
+      received += piece.length;
+      showProgress(`${String(Math.floor((100 * received) / size)).padStart(3)}%  Downloading ${sizeText(size)}`);
+      yield piece;
+    }
+    if (digest.digest("hex") !== hash) throw new CommandError(`The download is damaged. Retry it with: diminuendo uploads get ${fileId}`);
+  }
+  await saveDownload(verified(), path, 0o600).finally(() => showProgress(""));
+}
+
+/** Removes an archive from the gateway. It expires if that is not possible. */
+async function discard(rest: RestClient, { id: fileId }: UploadedFile): Promise<void> {
+  await rest.files.delete({ fileId, permanent: true }).catch((error: unknown) => {
+    if (error instanceof GatewayError && error.code === "FORBIDDEN") return;
+    process.stderr.write(`The gateway keeps its copy of the file until it expires: ${reasonOf(error)}\n`);
+  });
+}
+
+async function printResult(ended: Export | Import, pages: AsyncIterable<TransferProblem>, notes: readonly string[], line: CommandLine) {
+  const problems: TransferProblem[] = [];
+  for await (const problem of pages) problems.push(problem);
+  const { state, report, error = "The job was cancelled." } = ended;
+  const code = state === "done" && report?.errors === 0 ? EXIT.done : EXIT.failed;
+  if (line.has("json")) {
+    printJson({ ...ended, problems });
+    return code;
+  }
+  const style = styleOf(process.stdout);
+  for (const problem of problems) {
+    const severity = style(problem.severity === "error" ? "red" : "yellow", problem.severity);
+    print(`${severity} ${harmless(`${positionOf(problem)}: ${problem.message}`)}`);
+  }
+  if (report === undefined) {
+    process.stderr.write(`${harmless(error)}\n`);
+    return code;
+  }
+  const unlisted = report.errors + report.warnings - problems.length;
+  if (unlisted > 0) print(`${unlisted} further problems are not listed.`);
+  const hash = report.contentHash === undefined ? [] : [`Content hash: ${report.contentHash}`];
+  for (const text of [...summaryOf(ended), ...hash, ...notes]) print(harmless(text));
+  return code;
+}
+
+/** Returns what an import leaves to its caller. */
+function nextSteps({ report }: Import): string[] {
+  const { suggestedInvitations: people = [], missingCredentials: names = [] } = report ?? {};
+  const listed = (title: string, items: readonly string[]) => (items.length === 0 ? [] : ["", title, ...items.map((item) => `  ${item}`)]);
+  const members = people.map(({ userId, email = userId, role }) => `${email.replace(/\s/g, " ")} (${role})`);
+  return [
+    ...listed("These people are not members here. Invite them with: diminuendo invitations create", members),
+    ...listed("These credentials are missing here. Enter them with: diminuendo credentials set NAME", names),
+  ];
+}

@@ -1,0 +1,40 @@
+import { readFile } from "node:fs/promises";
+import { expect, test } from "vitest";
+import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { entriesOf } from "../../../server/transfer/testing/archives.ts";
+import { CLAUDE } from "../../../server/transfer/testing/conversations.ts";
+import { shareBrowser } from "../../testing/browser.ts";
+import { findings } from "./accessibility.ts";
+import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+
+const browser = shareBrowser();
+
+test("a person checks a file, imports it, and downloads an archive with its session", async () => {
+  const gateway = await startTestGateway();
+  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/settings/export`, { reducedMotion: "reduce" });
+  const buffer = Buffer.from(JSON.stringify([CLAUDE, "other"]));
+  await page.locator("input[type=file]").setInputFiles({ name: "conversations.json", mimeType: "application/json", buffer });
+  await page.getByText("Would import 1 session.").waitFor();
+  await page.getByText("1 error").click();
+  await page.getByText("conversations.json:2").waitFor();
+  await page.getByRole("button", { name: "Import conversations.json" }).click();
+  await page.getByText("Imported 1 session.").waitFor();
+  expect(await page.getByText("Would import").count()).toBe(0);
+
+  await page.getByRole("button", { name: "Export: Everything" }).click();
+  await page.getByText("Exported 1 session.").waitFor();
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: /^Download/ }).click()]);
+  expect(download.suggestedFilename()).toMatch(/^diminuendo-tenant-.*\.zip$/);
+  expect(Object.values(await entriesOf(await readFile(await download.path()))).join()).toContain("Name a prime");
+  await page.getByText("1 error").click();
+  await page.getByText("conversations.json:2").waitFor();
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await findings(page), colorScheme).toEqual([]);
+  }
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+  await page.getByRole("link", { name: "Open the session" }).click();
+  await page.getByText("An even one", { exact: true }).waitFor();
+  expect(complaints).toEqual([]);
+});

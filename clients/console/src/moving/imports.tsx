@@ -1,0 +1,119 @@
+import type { JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Import, ImportReport } from "../../../typescript/src/index.ts";
+import { rest } from "../gateway/rest.ts";
+import { Row, Section } from "../settings/row.tsx";
+import { movingText as text } from "../texts/moving.ts";
+import { DropArea } from "../ui/drop-area.tsx";
+import { Failure } from "../ui/failure.tsx";
+import { useAction } from "../ui/form.tsx";
+import { Link } from "../ui/link.tsx";
+import { TransferRow } from "./transfer-row.tsx";
+import { SHOWN, useTransfers } from "./use-transfers.ts";
+
+/** Takes a file, checks it by a dry run, and imports it when the person agrees. */
+export function Imports(): JSX.Element {
+  const list = useTransfers(() => rest.imports.list({ limit: SHOWN }));
+  const { run, isBusy, problem } = useAction();
+  const [upload, setUpload] = useState<{ name: string; fraction: number; stop: AbortController } | null>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const stop = upload?.stop;
+  useEffect(() => () => stop?.abort(), [stop]);
+  const start = async (fileId: string, dryRun: boolean) => {
+    await rest.imports.create({ body: { fileId, dryRun } });
+    list.reload();
+  };
+  const check = async (file: File) => {
+    const controller = new AbortController();
+    const onProgress = (sent: number) => setUpload({ name: file.name, fraction: sent / (file.size || 1), stop: controller });
+    onProgress(0);
+    try {
+      await start((await rest.uploadFile(file, { purpose: "import", onProgress, signal: controller.signal })).id, true);
+    } catch (error) {
+      if (!controller.signal.aborted) throw error;
+    } finally {
+      setUpload(null);
+    }
+  };
+  const take = (file: File | undefined) => file !== undefined && run(() => check(file));
+  // An import takes the place of its check.
+  const shown = list.value?.filter(
+    ({ fileId, dryRun }, index, all) => !dryRun || all.findIndex((other) => other.fileId === fileId) === index,
+  );
+  return (
+    <DropArea isEnabled={!isBusy} onDrop={({ files }) => take(files[0])}>
+      <Section title={text.import} description={text.importWhy}>
+        <Row name={text.file} description={text.fileWhy}>
+          <button type="button" class="button" disabled={isBusy} onClick={() => picker.current?.click()}>
+            {text.choose}
+          </button>
+          <input
+            ref={picker}
+            type="file"
+            accept=".zip,.json,.jsonl"
+            hidden
+            onChange={({ currentTarget }) => {
+              take(currentTarget.files?.[0]);
+              currentTarget.value = "";
+            }}
+          />
+        </Row>
+        {upload !== null && (
+          <div class="setting moved">
+            <div>
+              <bdi>{text.uploading(upload.name)}</bdi>
+              <progress max={1} value={upload.fraction} aria-label={text.uploading(upload.name)} />
+            </div>
+            <button type="button" class="button" aria-label={text.cancelOf(upload.name)} onClick={() => upload.stop.abort()}>
+              {text.cancel}
+            </button>
+          </div>
+        )}
+        {problem !== null && (
+          <p class="bad padded" role="alert">
+            {problem}
+          </p>
+        )}
+        {list.problem !== null && <Failure message={list.problem.message} onRetry={list.reload} />}
+        {shown?.map((imported) => (
+          <ImportRow key={imported.id} imported={imported} onImport={() => start(imported.fileId, false)} onChanged={list.reload} />
+        ))}
+      </Section>
+    </DropArea>
+  );
+}
+
+function ImportRow({ imported, onImport, onChanged }: { imported: Import; onImport: () => Promise<void>; onChanged: () => void }) {
+  const { fileName, dryRun, report } = imported;
+  const canImport = dryRun && report?.counts.some(({ done }) => done > 0);
+  const action = canImport ? { text: text.importNow, label: text.importOf(fileName), run: onImport } : undefined;
+  return (
+    <TransferRow transfer={imported} name={dryRun ? text.checkOf(fileName) : fileName} action={action} onChanged={onChanged}>
+      {report !== undefined && !dryRun && <NextSteps {...report} />}
+    </TransferRow>
+  );
+}
+
+function NextSteps({ sessionIds, suggestedInvitations: people, missingCredentials: names }: ImportReport): JSX.Element {
+  const [sessionId] = sessionIds;
+  return (
+    <>
+      {sessionId !== undefined && sessionIds.length === 1 && (
+        <p>
+          <Link to={{ page: "conversation", sessionId }}>{text.openSession}</Link>
+        </p>
+      )}
+      {people.length > 0 && (
+        <p>
+          {text.invite} <bdi>{people.map(({ userId, email = userId, role }) => `${email} (${role})`).join(", ")}</bdi>.{" "}
+          <Link to={{ page: "members" }}>{text.toMembers}</Link>
+        </p>
+      )}
+      {names.length > 0 && (
+        <p>
+          {text.credentials} {names.join(", ")}. <Link to={{ page: "credentials" }}>{text.toCredentials}</Link>
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Export, Import, TransferProblem } from "../../../typescript/src/index.ts";
+import { isOpen, positionOf, summaryOf } from "../../../typescript/src/view/transfer-text.ts";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { clockTime } from "../texts/format.ts";
+import { movingText as text } from "../texts/moving.ts";
+import { Problem, useAction } from "../ui/form.tsx";
+import { Dot } from "../ui/status.tsx";
+
+const DOTS = { queued: "idle", running: "working", done: "done", failed: "failed", cancelled: "idle" } as const;
+
+interface TransferRowProperties {
+  readonly transfer: Export | Import;
+  readonly name: string;
+  readonly facts?: readonly string[];
+  /** The button of a job that is done. */
+  readonly action?: { readonly text: string; readonly label: string; readonly run: () => Promise<void> } | undefined;
+  readonly onChanged: () => void;
+  readonly children?: ComponentChildren;
+}
+
+/** An export or import with its progress, and then with its report. */
+export function TransferRow({ transfer, name, facts = [], action, onChanged, children }: TransferRowProperties): JSX.Element {
+  const { id: jobId, state, progress, message, error, createdAt, report } = transfer;
+  const { run, isBusy, problem } = useAction();
+  const cancel = {
+    text: text.cancel,
+    label: text.cancelOf(name),
+    run: async () => void (await rest.jobs.cancel({ jobId }).finally(onChanged)),
+  };
+  const button = isOpen(transfer) ? (may("automation:write") ? cancel : undefined) : action;
+  return (
+    <div class="setting moved">
+      <div>
+        <span class="moved-name">
+          <Dot state={DOTS[state]} /> <bdi>{name}</bdi>
+        </span>
+        {state === "running" && <progress max={1} value={progress} aria-label={text.progressOf(name)} />}
+        {message !== undefined && <p>{message}</p>}
+        <div role="status">
+          {report !== undefined && summaryOf(transfer).map((sentence) => <p key={sentence}>{sentence}</p>)}
+          {error !== undefined && <p class="bad">{error}</p>}
+        </div>
+        {children}
+        {report !== undefined && report.errors + report.warnings > 0 && <Problems transfer={transfer} {...report} />}
+        <p class="soft">{[text.states[state], clockTime(Date.parse(createdAt)), ...facts].join(" · ")}</p>
+        <Problem message={problem} />
+      </div>
+      {button !== undefined && (
+        <button
+          type="button"
+          class={`button ${button === action ? "primary" : ""}`}
+          aria-label={button.label}
+          disabled={isBusy}
+          onClick={() => run(button.run)}
+        >
+          {button.text}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** The problems of an export or import. They are loaded when the person opens them. */
+function Problems({ transfer, errors, warnings }: { transfer: Export | Import; errors: number; warnings: number }): JSX.Element {
+  const [read, setRead] = useState<{ items: readonly TransferProblem[]; nextCursor: string | null } | null>(null);
+  const { run, isBusy, problem } = useAction();
+  const load = async () => {
+    const page = read?.nextCursor ? { cursor: read.nextCursor } : {};
+    const { id } = transfer;
+    const { body } = await ("what" in transfer
+      ? rest.exports.problems({ exportId: id, ...page })
+      : rest.imports.problems({ importId: id, ...page }));
+    setRead({ items: [...(read?.items ?? []), ...body.items], nextCursor: body.nextCursor });
+  };
+  return (
+    <details class="moved-problems" onToggle={({ currentTarget }) => currentTarget.open && read === null && !isBusy && run(load)}>
+      <summary class={errors > 0 ? "bad" : ""}>{text.problems(errors, warnings)}</summary>
+      <ul>
+        {read?.items.map((found, index) => (
+          <li key={index}>
+            <span class={found.severity === "error" ? "bad" : "soft"}>{text.severities[found.severity]}</span>{" "}
+            <code>{positionOf(found)}</code>
+            <p dir="auto">{found.message}</p>
+          </li>
+        ))}
+      </ul>
+      <Problem message={problem} />
+      {read?.nextCursor && (
+        <button type="button" class="button small" disabled={isBusy} onClick={() => run(load)}>
+          {text.more}
+        </button>
+      )}
+    </details>
+  );
+}

@@ -1,0 +1,20 @@
+import { useEffect } from "preact/hooks";
+import type { Export, Import } from "../../../typescript/src/index.ts";
+import { isOpen } from "../../../typescript/src/view/transfer-text.ts";
+import { type Listed, useListed } from "../access/use-access.ts";
+
+/** Number of exports, and of imports, that are shown. */
+export const SHOWN = 10;
+/** Time after which a list with an open job is read again, in ms. */
+const REFRESH_MS = 700;
+
+/** Returns the newest exports or imports of the person, and follows those that have not ended. */
+export function useTransfers<View extends Export | Import>(load: () => PromiseLike<{ body: { items: readonly View[] } }>): Listed<View> {
+  const list = useListed(async () => (await load()).body.items);
+  useEffect(() => {
+    if (!list.value?.some(isOpen)) return;
+    const timer = setTimeout(list.reload, REFRESH_MS);
+    return () => clearTimeout(timer);
+  }, [list.value]);
+  return list;
+}
