@@ -30,6 +30,9 @@ acceptance("the gateway", async () => {
   for (const userId of ["ada", "ben", "cleo", "mallory", "viewer"]) {
     await manage({ action: "add", userId, role: userId === "viewer" ? "viewer" : "member" });
   }
+  // Loads Socket.IO and starts the configuration store.
+  await fetch(`${gateway.url}/socket.io/`);
+  await fetch(`${gateway.url}/api/v1/projects`, { headers });
   return {
     get url() {
       return gateway.url;
@@ -47,6 +50,8 @@ acceptance("the gateway", async () => {
     async restart() {
       await gateway.kill();
       await gateway.restart();
+      // The tests have time limits, which do not include the start of the configuration store.
+      await fetch(`${gateway.url}/api/v1/rooms`, { headers });
     },
     async stop() {
       await Promise.all([gateway.kill(), issuer.stop()]);

@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "socket.io";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
-import type { Permission } from "../../generated/gateway/types.ts";
+import type { ErrorCode, Permission } from "../../generated/gateway/types.ts";
 import type { Rooms } from "../../rooms/src/core/rooms.ts";
 import type { Failure } from "../../rooms/src/protocol.ts";
 import { type Admission, type Connection, ConnectionRejected, SocketIoBinding } from "../../rooms/src/socket-io/binding.ts";
@@ -38,14 +38,22 @@ export interface GatewayHostOptions {
 /** Permissions of the requests that do more than read. */
 const PERMISSIONS: Readonly<Record<string, Permission>> = { trigger: "room:write", createRoom: "room:create", deleteRoom: "room:create" };
 
+/** Errors after which a client is admitted later without any change on its side. */
+const TEMPORARY = new Set<ErrorCode>(["SHUTTING_DOWN", "CONFIG_UNAVAILABLE", "UPSTREAM_TIMEOUT"]);
+/** Time limit of admitting a client, in ms. The first one of a tenant may have to wait until the configuration store has started. */
+const ADMISSION_MS = 60_000;
+
 /** Creates the Socket.IO server of the gateway's rooms. */
 export function bindRooms(options: GatewayHostOptions): SocketIoBinding {
   return new SocketIoBinding({
     authenticate: (socket) =>
       admit(socket, options).catch((error: unknown) => {
+        // A client that is rejected never reconnects by itself. One that loses its connection does.
+        if (error instanceof GatewayError && TEMPORARY.has(error.code)) socket.conn.close();
         const failure = describeError(error);
         throw failure === undefined ? error : new ConnectionRejected(failure.code, failure.message);
       }),
+    authenticateMs: ADMISSION_MS,
     describeError,
     onError: (error, where) => options.log.error({ error, where }, "request by Socket.IO failed"),
     sendBufferBytes: LIMITS.sendBufferBytes,

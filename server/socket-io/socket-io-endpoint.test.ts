@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
+import { GatewayError } from "../request/gateway-error.ts";
 import { BOB, CAROL, joinRoom, OWNER, startRoomsGateway, trigger, VIEWER } from "../rooms/testing/rooms-gateway.ts";
 import { collect, nextEvent, openSocket } from "../rooms/testing/socket-io-client.ts";
 import { apiOf, OPERATOR } from "../tenants/testing/test-tenants.ts";
@@ -121,4 +122,18 @@ test("a suspended tenant loses its clients of rooms, and has its events again wh
   expect(await again.emitWithAck("dialogue:join", { roomId: "chat", afterSeq: 0, epoch })).toMatchObject({ resume: "continued" });
   await gateway.call(BOB, "POST", "/chat/events", { event: "message", data: "after" });
   expect(await seen.until(2)).toEqual(["before", "after"]);
+});
+
+test.each(["polling", "websocket"])("a client by %s that the gateway cannot admit yet tries again by itself", async (transport) => {
+  let failures = 0;
+  const verifier: TokenVerifier = {
+    async verify(token) {
+      const [tenantId = "", userId = ""] = token.split("~");
+      if (token === BOB && ++failures <= 2) throw new GatewayError("SHUTTING_DOWN", "No token can be verified yet.");
+      return { tenantId, userId, email: "", expiresAt: null };
+    },
+  };
+  const gateway = await startRoomsGateway({ verifier });
+  const bob = openSocket(gateway.url, { auth: { token: BOB }, transports: [transport] });
+  expect(await nextEvent(bob, "dialogue:connected")).toMatchObject({ userId: "bob" });
 });

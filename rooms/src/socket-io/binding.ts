@@ -111,7 +111,7 @@ export class SocketIoBinding {
     const earlierId = typeof pid === "string" ? pid : "";
     try {
       const admitting = this.#host.authenticate(socket, this.#sessions.ownerOf(earlierId)?.user);
-      const admission = await withTimeLimit(admitting, HOOK_MS.authenticate);
+      const admission = await withTimeLimit(admitting, this.#host.authenticateMs ?? HOOK_MS.authenticate);
       const owner = this.#sessions.ownerOf(earlierId);
       const recovered = owner?.rooms === admission.rooms && owner.user.id === admission.user.id;
       const sessionId = recovered ? earlierId : randomBytes(18).toString("base64url");

@@ -29,6 +29,8 @@ export interface SocketIoHost {
    * @throws ConnectionRejected
    */
   authenticate(socket: Socket, earlier: RoomUser | undefined): Admission | Promise<Admission>;
+  /** Another time limit of `authenticate`, in ms. After 10 s the connection is closed in any case, and its client tries again. */
+  readonly authenticateMs?: number;
   /** Receives errors that clients learn nothing about. */
   readonly onError: ErrorHandler;
   /** Converts errors of the host to what clients are told. Returns undefined for unexpected ones. */
