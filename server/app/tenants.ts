@@ -31,7 +31,7 @@ export function createTenants(core: Core, parts: SessionParts, services: Service
   const store = new TenantStore({ platform, storage, withRegistry: () => directory.storedTenants() });
   const isMember = async (tenantId: string, userId: string) =>
     (await directory.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 0;
-  const data = new TenantData({ storage, platform, store, index, isMember });
+  const data = new TenantData({ storage, platform, index, isMember });
   const lifecycle = new TenantLifecycle({ platform, store, gate, parts: () => allParts(core, parts, services, data), now, warn });
   const steps = () => purgeSteps(core, parts, services, data);
   const purges = new Purges({ platform, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, warn });

@@ -35,6 +35,8 @@ export class ConfigStore {
   #opening: Promise<OpenStore> | null = null;
   #open: OpenStore | null = null;
   #own: OwnConcordance | null = null;
+  /** Resolves when the embedded Concordance serves again after a purge; null while it is not stopped for one. */
+  #pause: Promise<unknown> | null = null;
   #isClosed = false;
 
   constructor(options: ConfigStoreOptions) {
@@ -44,6 +46,7 @@ export class ConfigStore {
   /** Returns the configuration of a tenant. @throws GatewayError CONFIG_UNAVAILABLE, SHUTTING_DOWN */
   async tenant(tenantId: string): Promise<TenantConfiguration> {
     if (this.#isClosed) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
+    if (this.#pause !== null) await this.#pause;
     const open = this.#open ?? (await inTime(this.#opened(), this.#startLimit));
     return open.tenant(tenantId);
   }
@@ -55,7 +58,7 @@ export class ConfigStore {
   }
 
   /**
-   * Removes the configuration of a tenant. The embedded Concordance also erases its history, and is unavailable for a moment. Calls must not
+   * Removes the configuration of a tenant. The embedded Concordance also erases its history, while requests of other tenants wait. Calls must not
    * overlap.
    *
    * @param temporary path for a temporary file
@@ -64,8 +67,16 @@ export class ConfigStore {
     if (!(await this.mayHaveEntries())) return;
     const open = await inTime(this.#opened(), this.#startLimit);
     open.release(tenantId);
-    if (this.#own === null) await open.deleteAll(tenantId, temporary);
-    else await this.#own.erase(tenantNamespace(tenantId));
+    if (this.#own === null) return open.deleteAll(tenantId, temporary);
+    const erasing = this.#own.erase(tenantNamespace(tenantId));
+    // After a failure, or after the time limit, requests report themselves that the store is unavailable.
+    this.#pause = inTime(
+      erasing.then(() => open.check()),
+      OWN_START_MS,
+    ).catch(() => undefined);
+    await this.#pause;
+    this.#pause = null;
+    await erasing;
   }
 
   /** Checks the store for `/ready`. Succeeds if the embedded Concordance was not needed yet. @throws GatewayError CONFIG_UNAVAILABLE */

@@ -66,7 +66,7 @@ export class OwnConcordance {
     await this.#process.close();
   }
 
-  /** Removes a namespace with its history from the node's files. The node is stopped meanwhile. Calls must not overlap. */
+  /** Removes a namespace with its history from the node's files. Stops the node, and resolves when it is ready again. Calls must not overlap. */
   async erase(namespace: string): Promise<void> {
     await this.#process.close();
     try {
@@ -76,6 +76,7 @@ export class OwnConcordance {
     } finally {
       if (!this.#isClosed) this.#process = this.#keep();
     }
+    await this.#resolveWhenReady(this.#address);
   }
 
   #keep(): KeptProcess {

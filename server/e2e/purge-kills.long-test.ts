@@ -57,7 +57,7 @@ test(`a purge that is killed in each of its steps ends the agents, and leaves no
   }
   expect(killedAfter.map(({ length }) => length)).toEqual(killedAfter.map((_, done) => done));
   expect(killedAfter.at(-1)).toEqual(
-    expect.arrayContaining(["journal", "sessions", "files", "configuration", "keys", "registry", "platform"]),
+    expect.arrayContaining(["journal", "sessions", "files", "imports", "configuration", "keys", "registry", "platform"]),
   );
 
   expect(filesWith(dataDir, MARKER)).toEqual([]);

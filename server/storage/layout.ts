@@ -89,8 +89,12 @@ export class Layout {
     return join(this.skills(tenantId), `${hash}.zip`);
   }
 
+  get sessions(): string {
+    return join(this.root, "sessions");
+  }
+
   session(sessionId: string): string {
-    return join(this.root, "sessions", sessionId);
+    return join(this.sessions, sessionId);
   }
 
   sessionDatabase(sessionId: string): string {

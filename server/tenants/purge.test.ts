@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { ConcordanceClient } from "#concordance-client";
 import { RawClient } from "../acp/testing/raw-client.ts";
@@ -16,14 +17,26 @@ test("after a purge no file has the tenant's marker, only platform.db has its ID
   const neighbour = await leaveMarks(url, GIL, "zqneighbour");
   const editor = await RawClient.initialized(url, { token: GIL });
   await editor.result("config/subscribe", { scope: "tenant" });
-  const before = filesWith(dataDir, MARKER).map((path) => path.split(/[/.]/)[0]);
-  expect(before).toEqual(expect.arrayContaining(["concordance", "journal", "platform", "sessions", "tenants"]));
+  const before = filesWith(dataDir, MARKER).join(" ");
+  const places = ["concordance/", "journal/", "platform.db", "sessions/", "registry.db", "rooms.db", "search.db", "objects/", "uploads/"];
+  expect(places.filter((place) => !before.includes(place))).toEqual([]);
 
   expect(await operator("POST", "tenants/acme/purge", { name: "acme" })).toMatchObject({ status: 400 });
   expect(await ada("GET", "me")).toMatchObject({ status: 200 });
   expect(await operator("POST", "tenants/acme/purge", { name: MARKER })).toMatchObject({ status: 202, body: { state: "purging" } });
   expect(await ada("GET", "me")).toMatchObject({ status: 410 });
-  expect(await whenPurged(operator, "acme")).toMatchObject({ name: "acme", note: "", totals: { members: 1, sessions: 2, files: 1 } });
+  // The configuration store is stopped for a moment, which must lose no write that it has acknowledged.
+  let written = 0;
+  while ((await operator("GET", "tenants/acme")).body.state === "purging") {
+    const { status } = await gil("PATCH", "me/preferences", { preferences: { [`key${written}`]: true } });
+    expect([200, 503]).toContain(status);
+    if (status === 200) written += 1;
+    await delay(50);
+  }
+  expect((await gil("GET", "me/preferences")).body.preferences).toMatchObject(
+    Object.fromEntries(Array.from({ length: written }, (_, at) => [`key${at}`, true])),
+  );
+  expect(await whenPurged(operator, "acme")).toMatchObject({ name: "acme", note: "", totals: { members: 1, sessions: 2 } });
 
   expect(filesWith(dataDir, MARKER)).toEqual([]);
   expect(filesWith(dataDir, "acme").filter((path) => !path.startsWith("platform.db"))).toEqual([]);

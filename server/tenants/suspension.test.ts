@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Peer } from "../../rooms/src/testing/peer.ts";
 import { GATEWAY } from "../../spec/test/gateway-model.ts";
 import { RawClient } from "../acp/testing/raw-client.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
@@ -26,6 +27,7 @@ test.each(CLOSED)(
         SseClient.open(`${url}/api/v1/${path}`, { authorization, accept: "text/event-stream" }),
       ),
     );
+    const peer = await Peer.connect(url, { token: ADA });
     const newKey = async () => apiOf(url, (await ada("POST", "api-keys", { name: "CI", permissions: ["session:read"] })).body.key);
     const [usedKey, unusedKey] = [await newKey(), await newKey()];
     await usedKey("GET", "me");
@@ -39,6 +41,8 @@ test.each(CLOSED)(
     expect([(await socket.closed).code, (await editor.closed).code]).toEqual([closeCode, closeCode]);
     expect(socket.heard.at(-1)).toMatchObject({ type: "error", code });
     await Promise.all(streams.map(({ ended }) => ended));
+    await peer.next("disconnect");
+    expect(await new Peer(url, { token: ADA }).next("connect_error")).toMatchObject({ data: { code } });
     const refusal = { status, body: { code } };
     for (const { method, path } of GATEWAY.operations.filter(({ authenticated, forOperators }) => authenticated && !forOperators)) {
       expect(await ada(method, path.replace("/api/v1/", "").replace(/\{\w+\}/g, "a")), `${method} ${path}`).toMatchObject(

@@ -1,5 +1,7 @@
-import { readdir, readFile, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { StorageError } from "../../log/storage-error.ts";
 import type { MembershipIndex } from "../platform/membership-index.ts";
 import { isOperator } from "../platform/operator-store.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
@@ -7,12 +9,10 @@ import { trashedSession } from "../storage/layout.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import type { Storage } from "../storage/storage.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
-import type { TenantStore } from "./tenant-store.ts";
 
 export interface TenantDataOptions {
   readonly storage: Storage;
   readonly platform: PlatformDatabase;
-  readonly store: Pick<TenantStore, "queryRegistry">;
   readonly index: Pick<MembershipIndex, "tenantsOf">;
   /** Whether a person is a member of a tenant whose data is kept. */
   readonly isMember: (tenantId: string, userId: string) => Promise<boolean>;
@@ -54,9 +54,10 @@ export class TenantData {
 
   /** Removes the folders of a tenant's sessions, including deleted ones. @param release frees what a session has elsewhere */
   async removeSessions(tenantId: string, release: (sessionId: string) => Promise<void>): Promise<void> {
-    const { storage, store } = this.#options;
-    const { layout } = storage;
-    const ids = (await store.queryRegistry<{ id: string }>(tenantId, "SELECT id FROM sessions")).map(({ id }) => id);
+    const { layout } = this.#options.storage;
+    const registered = await this.#registeredSessions(tenantId);
+    if (registered === null) await this.#trashByDatabases(tenantId);
+    const ids = registered ?? [];
     const trash = ((await readdir(layout.trash).catch(nullIfMissing)) ?? []).flatMap((name) => trashedSession(name) ?? []);
     const deleted = trash.flatMap((entry) => (entry.tenantId === tenantId ? [entry.sessionId] : []));
     await this.close(tenantId, ids);
@@ -69,9 +70,10 @@ export class TenantData {
 
   /** Returns the present and former members of a tenant who belong to no other one, and are no operators. */
   async exclusiveMembers(tenantId: string, operators: readonly string[]): Promise<string[]> {
-    const { platform, store, index, isMember } = this.#options;
+    const { platform, index, isMember } = this.#options;
+    const sql = 'SELECT user_id AS "userId" FROM memberships WHERE tenant_id = ?';
     const exclusive: string[] = [];
-    for (const { userId } of await store.queryRegistry<{ userId: string }>(tenantId, 'SELECT user_id AS "userId" FROM members')) {
+    for (const { userId } of await platform.query<{ userId: string }>(sql, [tenantId])) {
       if (operators.includes(userId) || (await isOperator(platform, userId))) continue;
       const memberships = await Promise.all((await index.tenantsOf(userId)).map((other) => isMember(other, userId)));
       if (!memberships.includes(true)) exclusive.push(userId);
@@ -92,5 +94,36 @@ export class TenantData {
     const { platform, storage } = this.#options;
     await platform.transact(PLATFORM_ROWS.map((sql) => ({ sql, params: [tenantId] })));
     await storage.vacuum({ kind: "platform" });
+  }
+
+  /** Returns the IDs of a tenant's sessions; null if its registry is missing or corrupt. Removes a corrupt one, on which later steps would fail. */
+  async #registeredSessions(tenantId: string): Promise<string[] | null> {
+    const { storage } = this.#options;
+    const path = storage.layout.registry(tenantId);
+    if (!existsSync(path)) return null;
+    try {
+      return (await storage.query<{ id: string }>({ kind: "registry", tenantId }, "SELECT id FROM sessions", [])).map(({ id }) => id);
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
+      storage.seal(tenantId);
+      await this.close(tenantId, []);
+      await rm(path);
+      return null;
+    }
+  }
+
+  /** Moves the sessions whose own databases name a tenant to the trash, where they are still found after a kill. */
+  async #trashByDatabases(tenantId: string): Promise<void> {
+    const { storage } = this.#options;
+    const { layout } = storage;
+    await mkdir(layout.trash, { recursive: true });
+    for (const sessionId of (await readdir(layout.sessions).catch(nullIfMissing)) ?? []) {
+      const session = { kind: "session", sessionId } as const;
+      // A database that cannot be read may be that of any tenant, so it stays.
+      const own = await storage.query(session, "SELECT 1 FROM session WHERE tenant_id = ?", [tenantId]).catch(() => []);
+      if (own.length === 0) continue;
+      await storage.releaseAll([session]);
+      await rename(layout.session(sessionId), layout.trashed(tenantId, sessionId));
+    }
   }
 }

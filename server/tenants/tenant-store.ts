@@ -66,12 +66,12 @@ export class TenantStore {
 
   /** Counts the data of a tenant. @throws StorageError if its registry cannot be read */
   async totals(tenantId: string): Promise<TenantTotals> {
-    const [totals] = await this.queryRegistry<TenantTotals>(tenantId, TOTALS);
+    const [totals] = await this.#queryRegistry<TenantTotals>(tenantId, TOTALS);
     return totals ?? { members: 0, sessions: 0, files: 0, fileBytes: 0 };
   }
 
   /** Reads rows of a registry; none if the tenant has no registry. */
-  async queryRegistry<Found>(tenantId: string, sql: string): Promise<Found[]> {
+  async #queryRegistry<Found>(tenantId: string, sql: string): Promise<Found[]> {
     const { storage } = this.#options;
     return existsSync(storage.layout.registry(tenantId)) ? storage.query<Found>({ kind: "registry", tenantId }, sql, []) : [];
   }
@@ -79,7 +79,7 @@ export class TenantStore {
   /** Returns the time at which the first member joined; null if it is unknown. */
   async #firstJoin(tenantId: string): Promise<number | null> {
     // A tenant with a damaged registry is listed all the same. Reading its totals logs the failure.
-    const [row] = await this.queryRegistry<{ time: number | null }>(tenantId, "SELECT min(created_at) AS time FROM members").catch(
+    const [row] = await this.#queryRegistry<{ time: number | null }>(tenantId, "SELECT min(created_at) AS time FROM members").catch(
       () => [],
     );
     return row?.time ?? null;

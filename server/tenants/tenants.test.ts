@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { readConfig } from "../config/environment.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { readRows, registryPath } from "../testing/disk-state.ts";
-import { ADA, apiOf, formWith, startWithOperator, whenPurged } from "./testing/test-tenants.ts";
+import { ADA, apiOf, filesWith, formWith, GIL, startWithOperator, whenPurged } from "./testing/test-tenants.ts";
 
 const idsOf = ({ body }: { body: { items: { id: string }[] } }) => body.items.map(({ id }) => id);
 
@@ -115,16 +115,24 @@ test("OPERATORS is a list of user IDs", () => {
   expect(readConfig({ OPERATORS: " olga, auth0|7 ,," }).operators).toEqual(["olga", "auth0|7"]);
 });
 
-test("a tenant with a damaged registry is listed without totals", async () => {
+test("a tenant with a damaged registry is listed without totals, and purged with its sessions", async () => {
   const first = await startWithOperator();
-  await first.ada("GET", "me");
+  for (const token of [ADA, GIL]) {
+    const client = await first.gateway.connect(token);
+    const sessionId = await client.createSession();
+    await client.join(sessionId);
+    await client.runTurn(sessionId, `said by ${token}`);
+  }
   await first.gateway.close();
   const { dataDir } = first.gateway;
   await writeFile(registryPath(dataDir, "acme"), "This is no database, but long enough for a header.".repeat(10));
   const { operator } = await startWithOperator({ dataDir });
   const [tenant] = (await operator("GET", "tenants")).body.items;
   expect([tenant.id, tenant.totals]).toEqual(["acme", undefined]);
-  expect(await operator("POST", "tenants/acme/suspend")).toMatchObject({ status: 200 });
+  await operator("POST", "tenants/acme/purge", { name: "acme" });
+  await whenPurged(operator, "acme");
+  expect(filesWith(dataDir, ADA)).toEqual([]);
+  expect(filesWith(dataDir, GIL)).not.toEqual([]);
 });
 
 test("files that are left in the folder of a removed tenant do not bring it back", async () => {

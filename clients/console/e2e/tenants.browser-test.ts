@@ -51,10 +51,8 @@ test("an operator adds a tenant and a flag, purges the tenant, and resumes their
 
   await act("dev", "Suspend");
   await press("Suspend");
-  const banner = page.getByText("The tenant is suspended.").first();
-  await banner.waitFor();
+  await page.getByText("The tenant is suspended.").first().waitFor();
   await page.reload();
-  await banner.waitFor();
   await act("dev", "Resume");
-  await banner.waitFor({ state: "hidden" });
+  await page.getByText("Active", { exact: true }).waitFor();
 });

@@ -9,6 +9,8 @@ export const OPERATOR = "staff~olga";
 export const ADA = "acme~ada";
 export const GIL = "globex~gil";
 
+const WAIT = { timeout: 120_000 };
+
 export interface Reply {
   readonly status: number;
   readonly headers: Headers;
@@ -22,11 +24,11 @@ export type Api = (method: string, path: string, body?: unknown, headers?: Recor
 /** Returns the REST interface of a gateway as the bearer of a token uses it. */
 export function apiOf(url: string, token: string): Api {
   return async (method, path, body, headers = {}) => {
-    const isJson = body !== undefined && !(body instanceof FormData);
+    const isJson = typeof body === "object" && !(body instanceof FormData);
     const response = await fetch(`${url}/api/v1/${path}`, {
       method,
       headers: { authorization: `Bearer ${token}`, ...(isJson ? { "content-type": "application/json" } : {}), ...headers },
-      ...(body === undefined ? {} : { body: isJson ? JSON.stringify(body) : (body as FormData) }),
+      ...(body === undefined ? {} : { body: isJson ? JSON.stringify(body) : (body as FormData | string) }),
     });
     const text = await response.text();
     return { status: response.status, headers: response.headers, body: text.startsWith("{") ? JSON.parse(text) : text };
@@ -42,7 +44,7 @@ export async function startWithOperator({ config, ...options }: TestGatewayOptio
 /** Waits until the purge of a tenant is complete. */
 export async function whenPurged(operator: Api, tenantId: string): Promise<Tenant> {
   const read = async () => (await operator("GET", `tenants/${tenantId}`)).body as Tenant;
-  await expect.poll(read, { timeout: 120_000 }).toMatchObject({ state: "purged" });
+  await expect.poll(read, WAIT).toMatchObject({ state: "purged" });
   return read();
 }
 
@@ -87,6 +89,12 @@ export async function leaveMarks(url: string, token: string, marker: string): Pr
   await made("POST", `sessions/${sessionId}/fork`, {});
   await made("DELETE", `sessions/${deleted}`);
   await client.close();
+  const bytes = { "tus-resumable": "1.0.0", "content-type": "application/offset+octet-stream", "upload-offset": "0" };
+  const unfinished = await api("POST", "uploads", undefined, { "tus-resumable": "1.0.0", "upload-length": "1000" });
+  expect(await api("PATCH", `uploads/${unfinished.body.id}`, marker, bytes)).toMatchObject({ status: 204 });
+  const { id: exportId } = await made("POST", "exports", { what: "tenant" });
+  await expect.poll(() => made("GET", `exports/${exportId}`), WAIT).toMatchObject({ state: "done" });
+  await expect.poll(async () => JSON.stringify(await made("GET", `search?q=${marker}`)), WAIT).toContain(sessionId);
   return { sessionId, key };
 }
 

@@ -5,7 +5,7 @@ const counted = (count: number, noun: string) => `${number(count)} ${noun}${coun
 
 /** Texts of the page with tenants and flags, which are loaded when it is opened. */
 export const tenantsText = {
-  why: "The organizations on this gateway. As an operator you see their states and totals, but none of their conversations.",
+  why: "The organizations on this gateway. You see their totals, but none of their conversations.",
   none: "There are no tenants yet.",
   find: "Find a tenant",
   add: "Add a tenant",
