@@ -68,10 +68,12 @@ function allParts({ gate, identity }: Core, { directory, eventLog }: SessionPart
       name: "sessions",
       async stop(tenantId) {
         await directory.stopTenant(tenantId);
-        await Promise.race([gate.whenIdle(tenantId), delay(REQUESTS_MS, undefined, { ref: false })]);
+        const isLate = await Promise.race([gate.whenIdle(tenantId).then(() => false), delay(REQUESTS_MS, true, { ref: false })]);
         // Those requests may have loaded further sessions.
         await directory.stopTenant(tenantId);
         await Promise.all((await loadedSessions(tenantId)).map((sessionId) => integrations.repositories.end(sessionId)));
+        // A purge must not remove files that a request still writes.
+        if (isLate) throw new Error(`Requests of the tenant have not ended within ${REQUESTS_MS / 1000} s.`);
       },
       resume: (tenantId) => directory.resumeTenant(tenantId),
     },
