@@ -25,10 +25,10 @@ interface ListSectionProperties<Item> {
   readonly children: (item: Item) => JSX.Element;
 }
 
-/** A titled list with a search field if it is long. */
+/** A titled list with a search field if it is long. `find` in the address fills the field. */
 export function ListSection<Item>(properties: ListSectionProperties<Item>): JSX.Element {
   const { title, description, list, empty, searchLabel, matches = () => true, action, footer, children } = properties;
-  const [search, setSearch] = useState("");
+  const [search, setSearch] = useState(() => new URLSearchParams(location.search).get("find") ?? "");
   const items = list.value ?? [];
   const isLong = searchLabel !== undefined && items.length >= SEARCHED_FROM;
   const found = isLong && search.trim() !== "" ? items.filter((item) => matches(item, search.trim())) : items;

@@ -25,12 +25,13 @@ export function keyOf({ type, subject, seq }: SearchHit): string {
 }
 
 /** Returns the page that shows a result. */
-export function routeOf({ type, subject, turnId }: SearchHit): Route {
+export function routeOf({ type, subject, title, turnId }: SearchHit): Route {
+  const query = `?${new URLSearchParams({ find: title.map((piece) => piece.text).join("") })}`;
   const [, id = ""] = subject.split("/");
   if (type === "entry" && may("audit:read")) return { page: "audit", query: `?${new URLSearchParams({ subject })}` };
   if (type === "automation") return { page: "automation", automationId: id };
-  if (type === "skill") return { page: "skills" };
-  if (type === "file") return { page: "uploads" };
+  if (type === "skill") return { page: "skills", query };
+  if (type === "file") return { page: "uploads", query };
   if (type === "setting") return { page: "settings" };
   return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId }) };
 }
