@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Layout } from "../storage/layout.ts";
 import { changeRows, readRows } from "../testing/disk-state.ts";
+import { TransferClient } from "../transfer/testing/transfer-client.ts";
 import { runStep } from "./index/index-step.ts";
 import { indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
 
@@ -43,6 +44,15 @@ test("sessions that the journal does not mention are indexed, and a damaged one 
   writeFileSync(layout.sessionDatabase(damaged.sessionId), "no database ".repeat(1000));
   const second = await startSearchedGateway({ dataDir });
   expect(await second.prompts("heron")).toEqual(["[heron] intact"]);
+});
+
+test("a file whose content is lost is found by its name, and does not hold up the others", async () => {
+  const { gateway, search } = await startSearchedGateway();
+  const client = new TransferClient(gateway);
+  await client.upload("heron lost", "first.txt");
+  rmSync(new Layout(gateway.dataDir).objects("acme"), { recursive: true });
+  await client.upload("heron kept", "second.txt");
+  expect([(await search("txt", { type: "file" })).total, (await search("heron")).total]).toEqual([2, 1]);
 });
 
 test("a deletion just before a shutdown leaves the index after the next start, without a search", async () => {

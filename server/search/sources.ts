@@ -3,7 +3,6 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AutomationStep, UploadedFile } from "../../generated/gateway/types.ts";
 import type { ConfigStore } from "../configuration/config-store.ts";
 import { settingsNamespace } from "../configuration/namespaces.ts";
-import { GatewayError } from "../request/gateway-error.ts";
 import { SkillStore } from "../skills/skill-store.ts";
 import type { Storage } from "../storage/storage.ts";
 import { toUploadedFile } from "../uploads/file-rows.ts";
@@ -13,7 +12,7 @@ import { fileText } from "./text/file-text.ts";
 
 export interface SourcesOptions {
   readonly storage: Pick<Storage, "query">;
-  readonly uploads: Pick<Uploads, "row" | "read">;
+  readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
@@ -69,7 +68,8 @@ export class Sources {
     try {
       return fileText(await buffer(uploads.read(tenantId, file, { first: 0, last })));
     } catch (error) {
-      if (error instanceof GatewayError) throw error;
+      // An outage is waited for. A single file that cannot be read must not hold up the others.
+      await uploads.objects.check();
       warn(tenantId, "", "reading a file for the search index failed", error);
       return "";
     }
