@@ -1,12 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
-import type { HistoryMessage, SearchHit } from "../../generated/gateway/types.ts";
+import type { HistoryMessage, SearchHit, Session } from "../../generated/gateway/types.ts";
 import { Layout } from "../storage/layout.ts";
 import { changeRows, readRows } from "../testing/disk-state.ts";
 import { GatewayProcess } from "../testing/gateway-process.ts";
 import { seededRandom } from "../testing/seeded-random.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
-import { ask } from "./testing/searched-gateway.ts";
+import { ask, PATIENT } from "./testing/searched-gateway.ts";
 
 /** `KILLS=30 npx vitest run server/search/kills.long-test.ts` kills more often. */
 const KILLS = Number(process.env["KILLS"] ?? 3);
@@ -49,6 +49,13 @@ test(`whenever the gateway is killed, the index ends up with each message of the
   }
 
   const ids = await sessionIds();
+  // Turns that were accepted before the last kill run now.
+  const isAtRest = async (id: string) => {
+    const queue = await call<{ items: unknown[] }>("GET", `/sessions/${id}/queue`);
+    const { status } = await call<Session>("GET", `/sessions/${id}`);
+    return queue.items.length === 0 && ["inactive", "ready", "error"].includes(status);
+  };
+  for (const id of ids) await expect.poll(() => isAtRest(id), PATIENT).toBe(true);
   const keyOf = (sessionId: string, seq: number | undefined, text: string) => `${sessionId} ${seq} ${text}`;
   const expected: string[] = [];
   const found: string[] = [];
