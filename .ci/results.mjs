@@ -24,6 +24,12 @@ function failuresOf({ name, status, message, assertionResults }) {
   return failed.map((test) => `${file} > ${test.fullName} (${test.status})\n    ${shorten(test.failureMessages?.[0])}`);
 }
 
+/** Returns the first failures of tests that passed when Vitest retried them. */
+function retriesOf({ name, assertionResults }) {
+  const retried = assertionResults.filter(({ status, failureMessages }) => status === "passed" && failureMessages?.length > 0);
+  return retried.map((test) => `${relative(process.cwd(), name)} > ${test.fullName}\n    ${shorten(test.failureMessages[0])}`);
+}
+
 function printFailed(report) {
   for (const file of filesOf(report)) if (failuresOf(file).length > 0) process.stdout.write(`${file.name}\n`);
 }
@@ -33,6 +39,7 @@ function count(step, folder, ...reports) {
   const latest = new Map();
   for (const file of reports.flatMap(filesOf)) {
     if (latest.has(file.name) && failuresOf(file).length === 0) list("unsteady", failuresOf(latest.get(file.name)));
+    list("unsteady", retriesOf(file));
     latest.set(file.name, file);
   }
   const files = [...latest.values()];
