@@ -67,6 +67,7 @@ test(`kills during sessions, turns, automations and webhooks lose and repeat not
   const acknowledged: string[] = [];
   for (let kill = 0; kill < KILLS; kill++) {
     let isOver = false;
+    const before = acknowledged.length;
     const clients = Array.from({ length: CLIENTS }, async () => {
       while (!isOver) {
         const session = await call(url, "POST", "/sessions", { agentType: "echo" });
@@ -79,6 +80,7 @@ test(`kills during sessions, turns, automations and webhooks lose and repeat not
         if (random(10) === 0) await call(url, "POST", `/sessions/${session.id}/archive`);
       }
     });
+    await expect.poll(() => acknowledged.length).toBeGreaterThan(before + 1);
     await delay(200 + random(600));
     isOver = true;
     await gateway.kill();
@@ -104,7 +106,20 @@ test(`kills during sessions, turns, automations and webhooks lose and repeat not
     for (const { id, runAt } of open) if (runAt !== undefined) await call(url, "POST", `/jobs/${id}/retry`);
     return open;
   };
-  await expect.poll(openJobs).toEqual([]);
+  // Readers of the journal add their jobs later. Entries are read last, so that none is newer than the check.
+  const isAtRest = async () => {
+    const runs = await everything<RecordedRun>(url, `/automations/${automation?.id}/runs`);
+    const deliveries = await everything<WebhookDelivery>(url, `/webhooks/${webhook?.id}/deliveries`);
+    const open = await openJobs();
+    const types = (await entries()).map(({ type }) => type);
+    const countOf = (pattern: RegExp) => types.filter((type) => pattern.test(type)).length;
+    return {
+      open,
+      hasRuns: runs.length >= countOf(/^session\.archived$/),
+      hasDeliveries: deliveries.length >= countOf(/^(session|turn)\./),
+    };
+  };
+  await expect.poll(isAtRest).toEqual({ open: [], hasRuns: true, hasDeliveries: true });
 
   const all = await entries();
   expect(all.map(({ sequence }) => sequence)).toEqual(all.map((_, index) => index + 1));
