@@ -61,7 +61,7 @@ export type NameIn<Ref> = Ref extends EventDefinition ? Ref["name"] : Ref & stri
 type Named<Room extends RoomConfig, Name> = Extract<EventsOf<Room>, { readonly name: Name }>;
 type Or<First, Second> = [First] extends [never] ? Second : First;
 type DefinitionOf<Room extends RoomConfig, Ref> = Or<
-  Named<Room, NameIn<Ref>>,
+  string extends NameIn<Ref> ? never : Named<Room, NameIn<Ref>>,
   Ref extends EventDefinition ? Ref : Or<Named<Room, "*">, EventDefinition>
 >;
 

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { EventLog } from "../../log/event-log.ts";
 import { SECTION, type SectionDraft } from "../../log/journal-format.ts";
 import { Log } from "../../log/log.ts";
 import { LogBroadcaster } from "../../log/log-broadcaster.ts";
@@ -12,6 +11,7 @@ import { ANY_EVENT, type RoomDefinition } from "./core/definitions.ts";
 import { headOf, parseEvent } from "./core/events.ts";
 import { RETENTION_MS } from "./core/limits.ts";
 import type { DefinitionStore, HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "./core/storage.ts";
+import { localEventLog } from "./local-event-log.ts";
 import { type Database, openDatabase, type Statement } from "./sqlite.ts";
 
 const VERSION = 1;
@@ -38,12 +38,7 @@ class FolderStorage implements RoomStorage {
   readonly broadcaster = new LogBroadcaster();
   readonly #database: Database;
   readonly #statements = new Map<string, Statement>();
-  readonly #eventLog = new EventLog({
-    target: { commit: async (drafts) => this.#commit(drafts) },
-    publish: (committed) => this.broadcaster.publish(committed),
-    onStall: () => undefined,
-    now: Date.now,
-  });
+  readonly #eventLog = localEventLog(this.broadcaster, (drafts) => this.#commit(drafts));
   #isClosed = false;
 
   readonly events: EventSource = {

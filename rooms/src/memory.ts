@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { EventLog } from "../../log/event-log.ts";
 import { SECTION, type SectionDraft } from "../../log/journal-format.ts";
 import { Log } from "../../log/log.ts";
 import { LogBroadcaster } from "../../log/log-broadcaster.ts";
@@ -8,6 +7,7 @@ import { textFrames } from "../../log/text-frame.ts";
 import { ANY_EVENT } from "./core/definitions.ts";
 import { headOf } from "./core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "./core/storage.ts";
+import { localEventLog } from "./local-event-log.ts";
 
 /** A committed event. Name and time are read from the JSON when they are first needed. */
 interface StoredEvent {
@@ -25,12 +25,7 @@ interface StoredLog extends OpenedLog {
 class MemoryStorage implements RoomStorage {
   readonly broadcaster = new LogBroadcaster();
   readonly #logs = new Map<string, StoredLog>();
-  readonly #eventLog = new EventLog({
-    target: { commit: async (drafts) => drafts.map((draft) => this.#commit(draft)) },
-    publish: (committed) => this.broadcaster.publish(committed),
-    onStall: () => undefined,
-    now: Date.now,
-  });
+  readonly #eventLog = localEventLog(this.broadcaster, (drafts) => drafts.map((draft) => this.#commit(draft)));
   readonly events: EventSource = {
     applyJournal: async () => undefined,
     events: async ({ logId, afterSeq, untilSeq, maxBytes, maxCount }): Promise<EventPage> => {

@@ -239,6 +239,10 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
     socket.on("dialogue:event", (message: EventMessage, cursor: string) => rooms.state(message.roomId)?.receive(message, cursor));
     socket.on("dialogue:presence", (presence: Presence) => rooms.state(presence.roomId)?.changePeople(presence));
     socket.on("dialogue:joined", (reply: ExtendedJoinReply) => rooms.entered(reply));
+    socket.on("dialogue:subscribed", ({ roomId, events }: { roomId: string; events: string[] }) => {
+      const room = rooms.state(roomId);
+      if (room !== undefined) room.subscriptions = events;
+    });
     socket.on("dialogue:left", ({ roomId }: { roomId: string }) => rooms.remove(roomId));
     socket.on("dialogue:roomCreated", (room: Omit<RoomInfo, "size">) => this.#onRoomCreated.call({ ...room, size: 0 }));
     socket.on("dialogue:roomDeleted", ({ roomId }: { roomId: string }) => {

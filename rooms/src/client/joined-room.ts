@@ -48,6 +48,7 @@ export class JoinedRoom {
     const before = this.people;
     const size = this.size;
     this.isEntered = true;
+    this.subscriptions = reply.events;
     this.name = reply.roomName;
     if (reply.epoch !== this.#epoch || reply.seq < this.#seq) this.#seq = 0;
     this.#epoch = reply.epoch;

@@ -2,7 +2,8 @@ import { randomUUID } from "node:crypto";
 import type { ReplayPlan } from "../../../log/replay.ts";
 import type { Subscriptions } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
-import { continueAfter, planJoin, type RoomCursor, type SuspendedRoom } from "./cursor.ts";
+import type { Joined, JoinRequest, RoomUser, SuspendedClient, TriggerRequest } from "./client-types.ts";
+import { continueAfter, planJoin, type SuspendedRoom } from "./cursor.ts";
 import { ANY_EVENT, checkEventName, type NewRoom } from "./definitions.ts";
 import type { Triggered } from "./event-intake.ts";
 import type { RoomEvent } from "./events.ts";
@@ -13,61 +14,10 @@ import { RateWindow } from "./rate-window.ts";
 import { type Room, roomNotFound } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { Rooms } from "./rooms.ts";
-import type { Participant, Transport } from "./wire.ts";
+import type { Transport } from "./wire.ts";
 
+export type { Joined, JoinRequest, RoomUser, SuspendedClient, TriggerRequest } from "./client-types.ts";
 export type { RoomEvent } from "./events.ts";
-
-/** A person or program that uses rooms. */
-export interface RoomUser {
-  readonly id: string;
-  /** Name shown to others. */
-  readonly name?: string;
-  /** Data of the application, such as claims. It is never sent. */
-  readonly auth?: unknown;
-}
-
-/** Request to enter a room. With a cursor, events that the client has missed are sent first. */
-export interface JoinRequest extends RoomCursor {
-  readonly roomId: string;
-  /** Names of the events to receive. Default: those of the room. */
-  readonly events?: readonly string[];
-}
-
-/** Result of entering a room. */
-export interface Joined {
-  readonly room: Room;
-  readonly epoch: string;
-  /** Last event before the client has entered. */
-  readonly seq: number;
-  /** Whether the client gets only new events, all that it has missed, or all that are stored because its cursor is no longer valid. */
-  readonly resume: "live" | "continued" | "reset";
-  /** Events after this one follow. */
-  readonly afterSeq: number;
-  readonly participants: Participant[];
-  /** Names of the events that the client receives. */
-  readonly events: string[];
-  /** Stored events, newest first; null if the room sends none. */
-  readonly history: RoomEvent[] | null;
-  /** Call it after the reply. Events wait until then. Resolves when they are live, or the client has left. */
-  readonly start: () => Promise<void>;
-}
-
-/** An event that a client sends. */
-export interface TriggerRequest {
-  readonly roomId: string;
-  readonly event: string;
-  readonly data: unknown;
-  readonly meta?: object;
-  /** An event of the same sender with the same ID is not sent again. */
-  readonly clientEventId?: string;
-}
-
-/** Rooms of a client whose connection was lost. */
-export interface SuspendedClient {
-  /** Rooms that the client may believe to be in: also those of whose end it was told when the connection may have been lost already. */
-  readonly roomIds: readonly string[];
-  readonly rooms: readonly SuspendedRoom[];
-}
 
 /** Request to enter a room, with a plan in place of the cursor if a connection is resumed. */
 interface Entry extends Omit<JoinRequest, "roomId"> {
@@ -81,12 +31,14 @@ export class Client {
   readonly user: RoomUser;
   readonly #rooms: Rooms;
   readonly #joined = new Map<string, Membership>();
-  /** Rooms that it is entering. */
-  readonly #entering = new Map<string, { readonly room: SuspendedRoom; readonly end: Promise<void> }>();
+  /** Rooms that it is entering. Null while there are none, to save memory. */
+  #entering: Map<string, { readonly room: SuspendedRoom; readonly end: Promise<void> }> | null = null;
   #triggers: RateWindow | null = null;
   #historyRequests: RateWindow | null = null;
   /** Times at which the server has taken it out of rooms, oldest first. */
   #removals: Map<string, number> | null = null;
+  /** Rooms that the server has put it into. It stays there even if its user may not see them. */
+  #granted: Set<string> | null = null;
   #isClosed = false;
 
   constructor(rooms: Rooms, transport: Transport, user: RoomUser) {
@@ -105,6 +57,11 @@ export class Client {
     return this.#joined.has(roomId);
   }
 
+  /** Whether the server has put it into a room. */
+  isGranted(roomId: string): boolean {
+    return this.#granted?.has(roomId) ?? false;
+  }
+
   /** Returns the names of the events that it receives in a room. */
   subscriptions(roomId: string): string[] {
     return [...(this.#joined.get(roomId)?.names ?? [])];
@@ -118,13 +75,19 @@ export class Client {
    * @throws StorageError
    */
   async join(request: JoinRequest, { trusted = false } = {}): Promise<Joined> {
-    const room = this.#rooms.find(request.roomId, trusted ? null : this.user);
+    const room = trusted ? this.#grant(request.roomId) : this.#find(request.roomId);
     if (!trusted) {
       this.#rooms.assertPermitted(this.user, "read");
-      if (room.isInbox && !room.admits(this.user)) throw new RoomError("JOIN_DENIED", "Only its owner can join an inbox.");
+      if (room.isInbox && !room.admits(this.user) && !this.isGranted(room.id))
+        throw new RoomError("JOIN_DENIED", "Only its owner can join an inbox.");
     }
     const names = request.events === undefined ? null : subscriptions([], request.events);
-    return this.#enterInTurn(room, { roomId: room.id, names, epoch: null, fromSeq: 0, liveSince: null }, request, !trusted);
+    return this.#enterInTurn(
+      room,
+      { roomId: room.id, names, epoch: null, fromSeq: 0, liveSince: null, isGranted: trusted },
+      request,
+      !trusted,
+    );
   }
 
   /** Leaves a room. Does nothing if it is not there. */
@@ -155,7 +118,7 @@ export class Client {
    * @throws StorageError
    */
   async trigger({ roomId, ...event }: TriggerRequest): Promise<Triggered> {
-    const room = this.#rooms.find(roomId, this.user);
+    const room = this.#find(roomId);
     this.#rooms.assertPermitted(this.user, "write");
     if (!room.isInbox) this.#membership(roomId);
     this.#triggers ??= new RateWindow(TRIGGER_RATE);
@@ -166,7 +129,7 @@ export class Client {
 
   /** Reads stored events of a room that it is in, newest first. @throws RoomError */
   async history({ roomId, ...query }: HistoryQuery & { readonly roomId: string }): Promise<RoomEvent[]> {
-    const room = this.#rooms.find(roomId, this.user);
+    const room = this.#find(roomId);
     this.#membership(roomId);
     this.#historyRequests ??= new RateWindow(HISTORY_RATE);
     this.#historyRequests.admit("history requests");
@@ -196,10 +159,10 @@ export class Client {
    */
   close({ isLost = true } = {}): SuspendedClient {
     this.#isClosed = true;
-    const rooms = new Map(Array.from(this.#entering.values(), ({ room }) => [room.roomId, room]));
+    const rooms = new Map(Array.from(this.#entering?.values() ?? [], ({ room }) => [room.roomId, room]));
     for (const [roomId, { names, fromSeq, liveSince }] of this.#joined) {
       const epoch = this.#rooms.get(roomId)?.channel.opened?.epoch ?? null;
-      rooms.set(roomId, { roomId, names, epoch, fromSeq, liveSince });
+      rooms.set(roomId, { roomId, names, epoch, fromSeq, liveSince, isGranted: this.isGranted(roomId) });
     }
     this.#rooms.disconnect(this);
     for (const roomId of this.#joined.keys()) this.remove(roomId, isLost);
@@ -218,7 +181,7 @@ export class Client {
     const received = this.#rooms.received(cursor);
     const joined = rooms.map(async (suspended) => {
       try {
-        const room = this.#rooms.find(suspended.roomId, this.user);
+        const room = suspended.isGranted ? this.#grant(suspended.roomId) : this.#find(suspended.roomId);
         this.#rooms.assertPermitted(this.user, "read");
         const { epoch, names } = suspended;
         const request = names === null ? {} : { events: [...names] };
@@ -240,6 +203,7 @@ export class Client {
   /** Ends its membership of a room. For the core. @param isLost whether its user may come back soon */
   remove(roomId: string, isLost: boolean): Room | undefined {
     const membership = this.#joined.get(roomId);
+    this.#granted?.delete(roomId);
     if (membership === undefined) return undefined;
     this.#joined.delete(roomId);
     membership.end();
@@ -266,14 +230,19 @@ export class Client {
 
   /** Enters a room once earlier requests for the same room have ended. */
   async #enterInTurn(room: Room, suspended: SuspendedRoom, request: Entry, asksHook: boolean): Promise<Joined> {
+    this.#entering ??= new Map();
     const earlier = this.#entering.get(room.id)?.end;
     const { promise: end, resolve } = Promise.withResolvers<void>();
     this.#entering.set(room.id, { room: suspended, end });
     try {
       await earlier;
       return await this.#enter(room, request, asksHook);
+    } catch (error) {
+      if (!this.isIn(room.id)) this.#granted?.delete(room.id);
+      throw error;
     } finally {
-      if (this.#entering.get(room.id)?.end === end) this.#entering.delete(room.id);
+      if (this.#entering?.get(room.id)?.end === end) this.#entering.delete(room.id);
+      if (this.#entering?.size === 0) this.#entering = null;
       resolve();
     }
   }
@@ -289,7 +258,7 @@ export class Client {
     // The room and the log do not change until the membership exists.
     if (this.#isClosed) throw new RoomError("JOIN_DENIED", "The connection is closed.");
     // The user may have lost the invitation while the application decided.
-    if (asksHook) this.#rooms.find(id, this.user);
+    if (asksHook) this.#find(id);
     const known = this.#joined.get(id);
     const names =
       events === undefined ? (known?.names ?? new Set(definition.defaultSubscriptions ?? [ANY_EVENT])) : subscriptions([], events);
@@ -340,8 +309,21 @@ export class Client {
     }
   }
 
+  /** @throws RoomError ROOM_NOT_FOUND */
+  #find(roomId: string): Room {
+    return this.#rooms.find(roomId, this.isGranted(roomId) ? null : this.user);
+  }
+
+  /** @throws RoomError ROOM_NOT_FOUND */
+  #grant(roomId: string): Room {
+    const room = this.#rooms.find(roomId, null);
+    this.#granted ??= new Set();
+    this.#granted.add(roomId);
+    return room;
+  }
+
   #subscribe(roomId: string, change: (known: Subscriptions) => Subscriptions): string[] {
-    this.#rooms.find(roomId, this.user);
+    this.#find(roomId);
     const membership = this.#membership(roomId);
     membership.subscribe(change(membership.names));
     return [...membership.names];

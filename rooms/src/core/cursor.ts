@@ -19,6 +19,8 @@ export interface SuspendedRoom {
   /** See `Membership`. */
   readonly fromSeq: number;
   readonly liveSince: number | null;
+  /** Whether the server has put the client into the room. */
+  readonly isGranted: boolean;
 }
 
 /** Progress of a client that keeps one cursor for all rooms. */

@@ -5,7 +5,7 @@ import { RoomError } from "./room-error.ts";
 export class RateWindow {
   readonly #limit: RateLimit;
   /** Times of the last admitted requests: a ring buffer that grows up to the limit. */
-  readonly #times: number[] = [];
+  #times: number[] = [];
   #oldest = 0;
 
   constructor(limit: RateLimit) {
@@ -35,7 +35,9 @@ export class RateWindow {
     const { count, windowMs } = this.#limit;
     const now = performance.now();
     if (this.#times.length < count) {
-      this.#times.push(now);
+      // `push` would reserve room for 16 more, which most connections never need.
+      if (this.#times.length === 0) this.#times = [now];
+      else this.#times.push(now);
       return 0;
     }
     const wait = Math.ceil((this.#times[this.#oldest] ?? now) + windowMs - now);

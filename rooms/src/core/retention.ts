@@ -96,12 +96,14 @@ export class Retention {
     const open = await channel.open();
     const { unpruned } = channel;
     const { until } = unpruned;
+    // With a margin, because the times of events are whole milliseconds.
+    const coversAll = performance.now() - until > keptMs + 1;
     const before = open.log.now() - keptMs;
     const limits = Object.fromEntries(definition.events.map((event) => [event.name, storedEvents(event)]));
     const { [ANY_EVENT]: otherwise = 0, ...named } = limits;
     const removed = await this.#storage.prune({ logId: channel.logId, before, limits: named, otherwise });
     open.removed = { ...open.removed, ...removed };
-    const isDone = unpruned.until === until && performance.now() - until >= keptMs;
+    const isDone = unpruned.until === until && coversAll;
     unpruned.since = isDone ? null : performance.now();
     unpruned.bytes = 0;
   }

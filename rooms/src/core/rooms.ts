@@ -99,7 +99,7 @@ export class Rooms {
     }
     known.change(definition);
     for (const client of known.clients) {
-      if (this.#isVisible(client.user, known)) continue;
+      if (client.isGranted(id) || this.#isVisible(client.user, known)) continue;
       notify({ type: "deleted", roomId: id }, [client.transport]);
       client.noteRemoval(id);
       client.leave(id);

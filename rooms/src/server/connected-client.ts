@@ -48,7 +48,7 @@ export class ConnectedClient {
 
   /** Adds an event to those that it receives in a room. Does nothing if it is not there. */
   subscribe(roomId: string, eventName: string): void {
-    this.#change(roomId, (client) => client.subscribe(roomId, [eventName]));
+    this.#change(roomId, (client) => this.#connection.subscribed(roomId, client.subscribe(roomId, [eventName])));
   }
 
   subscribeAll(roomId: string): void {
@@ -56,7 +56,7 @@ export class ConnectedClient {
   }
 
   unsubscribe(roomId: string, eventName: string): void {
-    this.#change(roomId, (client) => client.unsubscribe(roomId, [eventName]));
+    this.#change(roomId, (client) => this.#connection.subscribed(roomId, client.unsubscribe(roomId, [eventName])));
   }
 
   /** Returns the IDs of the rooms that it is in. */

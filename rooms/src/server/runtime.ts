@@ -1,11 +1,10 @@
 import type { Server as HttpServer } from "node:http";
 import type { Server } from "socket.io";
-import { type FetchApp, listen, serverFor } from "./http.ts";
+import { type Address, type FetchApp, listen, serverFor } from "./http.ts";
 
 export type Runtime = "bun" | "node";
 
-export interface RuntimeStartOptions {
-  readonly port: number;
+export interface RuntimeStartOptions extends Address {
   readonly app: FetchApp;
   /** Default: the one passed to `bind`. */
   readonly io?: Server;
@@ -32,10 +31,10 @@ export function createRuntimeAdapter(runtime: Runtime = detectRuntime()): Runtim
     bind(io) {
       bound = io;
     },
-    async start({ port, app, io = bound }) {
+    async start({ app, io = bound, port, host }) {
       server = serverFor(app);
       bound = io?.attach(server);
-      await listen(server, { port });
+      await listen(server, { port, ...(host !== undefined && { host }) });
     },
     async stop() {
       if (server === undefined) return;

@@ -139,9 +139,9 @@ export class SocketIoBinding {
       connection.open(client, suspended, cursor);
       this.#call("onOpen", connection);
     });
-    if (this.#host.keepsHandshake) return;
-    Object.assign(socket, { handshake: NO_HANDSHAKE });
-    Object.assign(socket.conn, { request: null });
+    // The first request takes 2.5 KiB, a fifth of a connection's memory. Namespaces of the application may still need it.
+    if (!this.#isShared) Object.assign(socket.conn, { request: null });
+    if (!this.#host.keepsHandshake) Object.assign(socket, { handshake: NO_HANDSHAKE });
   }
 
   #end(connection: Connection, reason: DisconnectReason): void {

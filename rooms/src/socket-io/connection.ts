@@ -139,6 +139,11 @@ export class Connection implements Transport {
     this.client.leave(roomId);
   }
 
+  /** Reports subscriptions that the server has changed, to a client that sends them when it joins again. */
+  subscribed(roomId: string, events: readonly string[]): void {
+    if (this.wire === EXTENDED_WIRE) this.socket.emit("dialogue:subscribed", { roomId, events });
+  }
+
   /** Sends an event that answers a request, unless the client reads acknowledgements only. */
   emitReply(event: string, payload: object): void {
     if (this.wire === PLAIN_WIRE) this.socket.emit(event, payload);

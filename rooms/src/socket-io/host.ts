@@ -39,7 +39,7 @@ export interface SocketIoHost {
   readonly sendBufferBytes?: number;
   /** Default: browsers can poll only from the same origin. */
   readonly cors?: ServerOptions["cors"];
-  /** Whether `request` and `handshake` of sockets stay after authentication. They take 2 KiB for each client. Default: false. */
+  /** Whether the `handshake` of a socket, with its credentials, stays after `onOpen`. Default: false. */
   readonly keepsHandshake?: boolean;
 }
 

@@ -6,11 +6,11 @@ import { payloads } from "../../../log/text-frame.ts";
 /** A connection of Engine.IO, on which Socket.IO sends its packets. */
 export type EngineSocket = Socket["conn"];
 
-/** The parts of a WebSocket of `ws` that are used here. Bun has a `ws` of its own, without a sender and a TCP socket. */
+/** The parts of a WebSocket of `ws` that are used here. Bun has a `ws` of its own without a sender, which does not write to the TCP socket. */
 interface LibraryWebSocket {
   readonly readyState: number;
   readonly bufferedAmount: number;
-  readonly _sender?: object;
+  readonly _sender?: object | null;
   readonly _socket?: TcpSocket;
   terminate(): void;
 }
@@ -48,7 +48,7 @@ export class Outlet {
   send(frames: Buffer): void {
     if (this.#engine.readyState !== "open") return;
     const webSocket = this.#webSocket;
-    const socket = this.#queued === 0 && webSocket?._sender !== undefined ? webSocket._socket : undefined;
+    const socket = this.#queued === 0 && webSocket?._sender ? webSocket._socket : undefined;
     if (socket === undefined) {
       // Engine.IO adds the type of its packet again.
       for (const text of payloads(frames)) this.#engine.write(text.slice(1));
