@@ -1,5 +1,6 @@
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
+import { clientFrame, upgradeRequest } from "../raw-websocket.ts";
 
 /*
  * Many WebSocket clients that only count bytes, so that the server is the bottleneck. Arguments: port, path, clients. Prints
@@ -15,15 +16,7 @@ let wanted = Number.POSITIVE_INFINITY;
 let reached = 0;
 let started = 0;
 
-const HANDSHAKE = Buffer.from(
-  `GET ${path} HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n`,
-);
-
-function frame(text: string): Buffer {
-  const payload = Buffer.from(text);
-  const header = payload.length < 126 ? [0x81, 0x80 | payload.length] : [0x81, 0x80 | 126, payload.length >> 8, payload.length & 255];
-  return Buffer.concat([Buffer.from([...header, 0, 0, 0, 0]), payload]);
-}
+const HANDSHAKE = upgradeRequest(path);
 
 function open(): Promise<void> {
   return new Promise((resolve) => {
@@ -65,7 +58,7 @@ process.stdout.write(`${JSON.stringify({ open: clients.length })}\n`);
 for await (const line of createInterface({ input: process.stdin })) {
   const order = JSON.parse(line) as { send?: string; await?: number };
   if (order.send !== undefined) {
-    const bytes = frame(order.send);
+    const bytes = clientFrame(order.send);
     for (const { socket } of clients) socket.write(bytes);
     await quiet();
     process.stdout.write(`${JSON.stringify({ sent: clients.length })}\n`);

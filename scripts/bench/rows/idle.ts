@@ -1,7 +1,6 @@
-import { readFileSync } from "node:fs";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { startGateway } from "../gateway-process.ts";
-import { inTemporaryFolder, Program } from "../processes.ts";
+import { inTemporaryFolder, Program, residentKiB } from "../processes.ts";
 import { report } from "../result.ts";
 
 /*
@@ -49,7 +48,3 @@ await inTemporaryFolder(async (folder) => {
   });
 });
 process.exit(0);
-
-function residentKiB(pid: number): number {
-  return Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]);
-}
