@@ -9,7 +9,8 @@ import { folderStorage } from "../rooms/src/folder.ts";
  */
 
 const [, , name = ""] = process.argv;
-if (!/^embedded-rooms-\d+$/.test(name)) throw new Error("Missing name. Usage: node compatibility/record-embedded-rooms.ts embedded-rooms-2");
+if (!/^embedded-rooms-\d+$/.test(name))
+  throw new Error("Missing name. Usage: node compatibility/record-embedded-rooms.ts embedded-rooms-2");
 const rooms = new Rooms({ storage: folderStorage(fileURLToPath(new URL(`released/${name}`, import.meta.url))) });
 rooms.define({ id: "lobby", name: "Lobby", events: [{ name: "message", history: { enabled: true, limit: 5 } }] });
 await rooms.create({ id: "game", name: "Game", maxSize: 4 }, { id: "ada" });

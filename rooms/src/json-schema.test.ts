@@ -43,3 +43,9 @@ test("a schema that takes the name of the meta-schema does not affect later ones
   expect(jsonSchema({ type: "number" })["~standard"].validate(1)).toEqual({ value: 1 });
   expect(() => jsonSchema({ type: "text" })).toThrow("is invalid");
 });
+
+test("a large schema checks only small data", () => {
+  const schema = { items: { enum: Array.from({ length: 1997 }, (_, index) => index) } };
+  expect(check(schema, Array(999).fill(0))).toHaveProperty("value");
+  expect(check(schema, Array(1000).fill(0))).toEqual({ issues: [{ message: expect.stringContaining("more than the 1000 values") }] });
+});

@@ -6,6 +6,10 @@ import { RoomError } from "./core/room-error.ts";
 const SCHEMA_BYTES = 16 * 1024;
 /** Maximum nesting of a schema. */
 const SCHEMA_DEPTH = 32;
+/** Maximum product of the numbers of values in a schema and in data. The time of a check can grow with both. */
+const CHECK_COST = 2_000_000;
+/** Length of a text that counts as a further value. */
+const TEXT_PER_VALUE = 64;
 
 /**
  * Keywords that are not supported, because schemas come from users: with them, small data can keep the process busy for minutes, or the
@@ -34,11 +38,16 @@ export function jsonSchema(schema: object): StandardSchemaV1 {
     meta.validateSchema(schema, true);
     // A compiler keeps everything that it has compiled, and shares the names in `$id`. Therefore each schema gets its own.
     const check = new Ajv2020({ ...OPTIONS, meta: false, validateSchema: false }).compile(schema);
+    const maxValues = Math.floor(CHECK_COST / countValues(schema));
+    const tooMany = { issues: [{ message: `has more than the ${maxValues} values that a schema of this size can check` }] };
     return {
       "~standard": {
         version: 1,
         vendor: "json-schema",
-        validate: (value) => (check(value) ? { value } : { issues: (check.errors ?? []).map(issueOf) }),
+        validate(value) {
+          if (countValues(value) > maxValues) return tooMany;
+          return check(value) ? { value } : { issues: (check.errors ?? []).map(issueOf) };
+        },
       },
     };
   } catch (error) {
@@ -62,6 +71,17 @@ function checkKeywords(schema: unknown, depth: number): void {
       checkKeywords(value, depth + 1);
     }
   }
+}
+
+/** Counts the values in JSON, at all levels. */
+function countValues(json: unknown): number {
+  let count = 0;
+  const values = [json];
+  for (const value of values) {
+    count += 1 + (typeof value === "string" ? Math.floor(value.length / TEXT_PER_VALUE) : 0);
+    if (typeof value === "object" && value !== null) for (const each of Object.values(value)) values.push(each);
+  }
+  return count;
 }
 
 function issueOf({ instancePath, message = "is invalid", params, keyword }: ErrorObject): StandardSchemaV1.Issue {

@@ -79,8 +79,11 @@ export class EventIntake {
 
   #check(draft: DraftEvent, definition: EventDefinition): CheckedEvent | Promise<CheckedEvent> {
     this.#room.assertExists();
+    // First, so that schemas and hooks get no data that is too large.
+    const received = encoded(draft);
+    const isUnchecked = definition.schema === undefined && this.#parts.hooks.hooks.beforeEach === undefined;
     // The application has decided on an event that is sent again.
-    if (earlier(draft, this.#room.channel.opened) !== undefined) return encoded(draft);
+    if (isUnchecked || earlier(draft, this.#room.channel.opened) !== undefined) return received;
     return andThen(validate(definition, draft), (valid) =>
       andThen(this.#parts.hooks.beforeEach(valid, this.#room), (change) => {
         if (!change) return encoded(valid);

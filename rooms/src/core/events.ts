@@ -71,6 +71,7 @@ export class EventFormat {
 const COMMA = 0x2c;
 const QUOTE = 0x22;
 const ZERO = 0x30;
+const SEQ = ',"seq":';
 const TS = ',"ts":';
 const EVENT = ',"event":"';
 
@@ -85,6 +86,12 @@ export function headOf(json: string): { readonly name: string; readonly ts: numb
   const tsAt = json.indexOf(TS) + TS.length;
   const nameAt = json.indexOf(EVENT, tsAt) + EVENT.length;
   return { ts: Number(json.slice(tsAt, json.indexOf(",", tsAt))), name: json.slice(nameAt, json.indexOf('"', nameAt)) };
+}
+
+/** Number of an event, read from its JSON without parsing it. */
+export function seqOf(json: string): number {
+  const at = json.indexOf(SEQ) + SEQ.length;
+  return Number(json.slice(at, json.indexOf(",", at)));
 }
 
 /** Parses the JSON of an event. */

@@ -1,5 +1,5 @@
 import { ANY_EVENT, definitionOf, storedEvents } from "./definitions.ts";
-import { parseEvent, type RoomEvent } from "./events.ts";
+import { parseEvent, type RoomEvent, seqOf } from "./events.ts";
 import type { HookRunner } from "./hook-runner.ts";
 import { HISTORY_EVENTS, HOOK_MS } from "./limits.ts";
 import type { Room } from "./room.ts";
@@ -15,6 +15,12 @@ export interface HistoryQuery {
   readonly start?: number;
   /** Number after the last one. Default: 50. */
   readonly end?: number;
+}
+
+/** Events of a name that a room stores, and their number. */
+interface Source {
+  readonly name: string;
+  readonly limit: number;
 }
 
 const DEFAULT_END = 50;
@@ -40,9 +46,19 @@ export class History {
     if (!isCount(start) || !isCount(end)) throw new RoomError("INVALID_REQUEST", "start and end must be integers that are not negative.");
     const range = { start, end: Math.min(end, start + HISTORY_EVENTS) };
     await room.channel.open();
-    const events = (await this.#stored(room, event, range.end, untilSeq)).sort((one, other) => other.seq - one.seq);
-    const older = event === undefined || events.length >= range.end ? [] : await this.#older(room, event, events.length, range);
-    return [...events.slice(range.start, range.end), ...older];
+    const sources = sourcesOf(room, event);
+    const [only] = sources;
+    const loadsOlder = event !== undefined && this.#hooks.hooks.loadOlder !== undefined;
+    if (only !== undefined && sources.length === 1 && !loadsOlder) {
+      return (await this.#select(room, only, start, Math.min(range.end, only.limit), untilSeq)).map(parseEvent);
+    }
+    if (sources.length > 1 && range.end > HISTORY_EVENTS) {
+      if (start >= HISTORY_EVENTS) throw new RoomError("INVALID_REQUEST", `Name an event to read beyond the newest ${HISTORY_EVENTS}.`);
+      range.end = HISTORY_EVENTS;
+    }
+    const texts = await this.#newest(room, sources, range.end, untilSeq);
+    const older = loadsOlder && texts.length < range.end ? await this.#older(room, event, texts.length, range) : [];
+    return [...texts.slice(start, range.end).map(parseEvent), ...older];
   }
 
   /** Passes to the application the stored event that a new one displaces from the history. */
@@ -56,28 +72,26 @@ export class History {
   async evictAll(room: Room): Promise<void> {
     if (this.#hooks.hooks.onEvicted === undefined) return;
     await room.channel.open();
-    this.#evict(room, await this.#stored(room, undefined, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER));
+    this.#evict(room, await this.#newest(room, sourcesOf(room, undefined), Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER));
   }
 
-  #evict(room: Room, evicted: readonly RoomEvent[]): void {
+  #evict(room: Room, texts: readonly string[]): void {
+    const evicted = texts.map(parseEvent);
     for (const [name, events] of Map.groupBy(evicted, ({ event }) => event)) this.#hooks.notify("onEvicted", room, name, events);
   }
 
-  /** Returns the newest events that a room stores, in any order. */
-  async #stored(room: Room, event: string | undefined, count: number, untilSeq: number): Promise<RoomEvent[]> {
-    const { definition } = room;
-    const definitions = event === undefined ? definition.events : [definitionOf(definition, event) ?? []].flat();
-    const read = definitions.map((each) => {
-      const end = Math.min(count, storedEvents(each));
-      return end === 0 ? [] : this.#select(room, event === undefined ? each : { name: event }, 0, end, untilSeq);
-    });
-    return (await Promise.all(read)).flat();
+  /** Returns the JSON of the newest events of several names, newest first. */
+  async #newest(room: Room, sources: readonly Source[], count: number, untilSeq: number): Promise<string[]> {
+    const read = await Promise.all(sources.map((source) => this.#select(room, source, 0, Math.min(count, source.limit), untilSeq)));
+    const numbered = read.flat().map((json) => ({ json, seq: seqOf(json) }));
+    return numbered.sort((one, other) => other.seq - one.seq).map(({ json }) => json);
   }
 
-  async #select(room: Room, { name }: { name: string }, start: number, end: number, untilSeq: number): Promise<RoomEvent[]> {
+  async #select(room: Room, { name }: { name: string }, start: number, end: number, untilSeq: number): Promise<string[]> {
+    if (end <= start) return [];
     const others = room.definition.events.flatMap((event) => (event.name === ANY_EVENT ? [] : event.name));
     const names = name === ANY_EVENT ? { except: others } : { event: name };
-    return (await this.#storage.history({ logId: room.channel.logId, ...names, start, end, untilSeq })).map(parseEvent);
+    return this.#storage.history({ logId: room.channel.logId, ...names, start, end, untilSeq });
   }
 
   /** Returns events that only the application has. @param stored number of newer ones, which the room stores */
@@ -86,6 +100,12 @@ export class History {
     if (load === undefined) return [];
     return withTimeLimit(load(room, event, Math.max(0, start - stored), end - stored), HOOK_MS.others);
   }
+}
+
+/** Returns the stored events of a name, or of all names. */
+function sourcesOf({ definition }: Room, event: string | undefined): Source[] {
+  const definitions = event === undefined ? definition.events : [definitionOf(definition, event) ?? []].flat();
+  return definitions.map((each) => ({ name: event ?? each.name, limit: storedEvents(each) })).filter(({ limit }) => limit > 0);
 }
 
 function isCount(value: number): boolean {

@@ -226,3 +226,21 @@ test("functions of the process receive committed events, and their errors are re
     ["on", expect.any(RoomError)],
   ]);
 });
+
+test("a schema gets no data that is too large", async () => {
+  const rooms = testRooms();
+  const checked: unknown[] = [];
+  rooms.define({ id: "lobby", name: "Lobby", events: [{ name: "big", schema: z.string().transform((text) => checked.push(text)) }] });
+  await expect(rooms.trigger("lobby", { event: "big", data: "x".repeat(DATA_BYTES) })).rejects.toEqual(code("INVALID_REQUEST"));
+  expect(checked).toEqual([]);
+});
+
+test("the history of one name has pages at any depth, that of all names the newest 1,000", async () => {
+  const rooms = testRooms();
+  const history = { enabled: true, limit: 2000 };
+  rooms.define({ id: "lobby", name: "Lobby", events: ["a", "b"].map((name) => ({ name, history })) });
+  await Promise.all(Array.from({ length: 1200 }, (_, data) => rooms.trigger("lobby", { event: data === 1199 ? "b" : "a", data })));
+  expect(await rooms.history("lobby", { event: "a", start: 1197, end: 1300 })).toMatchObject([{ data: 1 }, { data: 0 }]);
+  expect(await rooms.history("lobby", { start: 999, end: 1100 })).toMatchObject([{ data: 200 }]);
+  await expect(rooms.history("lobby", { start: 1000, end: 1100 })).rejects.toEqual(code("INVALID_REQUEST"));
+});
