@@ -33,7 +33,7 @@ const ROOM = {
   name: "A name",
   description: "A text",
   maxSize: 2,
-  visibility: "private",
+  visibility: "public",
   members: ["ada"],
   defaultSubscriptions: ["message"],
   syncHistoryOnJoin: 1,

@@ -83,7 +83,10 @@ model RoomAgent {
   instructions?: string;
 }
 
-/** Agents that take part in a room. Changing them requires `session:create` and `session:write`. */
+/**
+ * Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with
+ * `INVALID_MESSAGE`, because all members of the tenant can read their sessions.
+ */
 @maxItems(5)
 model RoomAgents is RoomAgent[];
 

@@ -40,14 +40,14 @@ export const ROOMS_COMMANDS: readonly Command[] = [
   {
     name: "rooms invite",
     about: "invite a member of the tenant to a room",
-    example: "diminuendo rooms invite lobby $USER_ID",
+    example: "diminuendo rooms invite lobby $ID",
     arguments: [ROOM, { name: "USER" }],
     options: COMMON,
   },
   {
     name: "rooms uninvite",
     about: "withdraw an invitation to a room",
-    example: "diminuendo rooms uninvite lobby $USER_ID",
+    example: "diminuendo rooms uninvite lobby $ID",
     arguments: [ROOM, { name: "USER" }],
     options: COMMON,
   },

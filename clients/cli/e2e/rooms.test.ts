@@ -20,19 +20,21 @@ test("a room is created, shown, written to, watched and deleted", async () => {
     file,
     JSON.stringify({ name: "Help \u001b[2Jdesk", agents: [{ agentType: "echo", events: ["ask"], answerEvent: "say" }] }),
   );
-  const options = ["--event", "ask", "--event", "say", "--history", "5", "--max-size", "3", "--private", "--file", file];
+  const options = ["--event", "ask", "--event", "say", "--history", "5", "--max-size", "3", "--file", file];
   expect(await run("create", "help", ...options)).toMatchObject({ code: 0, errors: "Created the room help.\n" });
   const rest = new RestClient({ url: (await gateway()).url });
   const { createdBy = "" } = (await rest.rooms.read({ roomId: "help" })).body;
-  const [listed, invited, piped, broken, unknown] = await Promise.all([
+  const [listed, invited, piped, broken, unknown, hidden] = await Promise.all([
     run("list"),
     run("invite", "help", createdBy),
     (await start(["send", "help", "say", "-"], '{"text": "Hi\\n\\u009b"}')).result,
     run("send", "help", "say", "Hello"),
     run("send", "help", "jump"),
+    run("create", "secret", ...options, "--private"),
   ]);
-  expect(listed.output).toMatch(/^help +0 of 3 +private +Help desk$/m);
+  expect(listed.output).toMatch(/^help +0 of 3 +public +Help desk$/m);
   expect([invited.code, piped.errors]).toEqual([0, "Sent event 1.\n"]);
+  expect(hidden).toMatchObject({ code: 1, errors: expect.stringContaining("must be empty in a private room") });
   expect(broken).toMatchObject({ code: 2, errors: expect.stringContaining("DATA is not valid JSON.") });
   expect(unknown).toMatchObject({ code: 1, errors: expect.stringContaining("does not accept events named 'jump'") });
 

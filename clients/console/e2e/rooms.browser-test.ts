@@ -14,8 +14,6 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   await page.getByText("There are no rooms yet.").waitFor();
   await page.getByRole("link", { name: "New room" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Help desk");
-  await page.getByLabel("Visibility").selectOption("private");
-  await page.getByLabel("bob").check();
   await page.getByLabel("Capacity").fill("5");
   await page.getByRole("button", { name: "Add an agent" }).click();
   await page.getByRole("group", { name: "Agent 1" }).getByRole("combobox").selectOption("echo");
@@ -26,8 +24,8 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   await page.getByLabel("JSON Schema").fill('{"type": "object"}');
   await page.getByRole("button", { name: "Create the room" }).click();
 
-  await page.getByText("help-desk · 1 of 5 people · Private").waitFor();
-  expect(await stored()).toMatchObject({ members: ["bob"], events: [{ name: "message", schema: { type: "object" } }] });
+  await page.getByText("help-desk · 1 of 5 people").waitFor();
+  expect(await stored()).toMatchObject({ events: [{ name: "message", schema: { type: "object" } }] });
   const send = async (data: string) => {
     await page.getByLabel("Data").fill(data);
     await page.keyboard.press("Enter");
@@ -46,11 +44,14 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
 
   await page.getByRole("link", { name: "Edit" }).click();
   await page.getByLabel("Capacity").fill("");
-  await page.getByLabel("bob").uncheck();
+  await page.getByLabel("Visibility").selectOption("private");
+  await page.getByLabel("bob").check();
+  await page.getByText("A private room cannot have agents").waitFor();
+  await page.getByRole("button", { name: "Remove Agent 1" }).click();
   await expectNoOverflow(page);
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByText("help-desk · 1 person · Private").waitFor();
-  expect(await stored()).toMatchObject({ members: [] });
+  expect(await stored()).toMatchObject({ members: ["bob"], agents: [] });
   await page.getByRole("button", { name: "More actions" }).click();
   await page.getByRole("button", { name: "Delete" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();

@@ -157,3 +157,15 @@ test("the agent of a predefined room is paid by the owner of the tenant, until t
   const { items } = (await (await gateway.request("GET", "/api/v1/billing/ledger", { token: OWNER })).json()) as LedgerPage;
   expect(items.filter(({ turnId }) => turnId !== undefined)).toContainEqual(expect.objectContaining({ userId: "ada", amount: "-1" }));
 });
+
+test("a private room cannot have agents, whichever of the two comes first", async () => {
+  const { gateway } = await start();
+  await gateway.create(BOB, { id: "secret", name: "Secret", visibility: "private" });
+  const answers = [
+    await gateway.call(BOB, "POST", "", { id: "both", name: "Both", visibility: "private", agents: [AGENT] }),
+    await gateway.call(BOB, "PATCH", "/secret", { agents: [AGENT] }),
+    await gateway.call(BOB, "PATCH", "/help", { visibility: "private" }),
+  ];
+  for (const { body } of answers) expect(body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/agents" }] });
+  expect((await gateway.call(BOB, "PATCH", "/help", { visibility: "private", agents: [] })).status).toBe(200);
+});

@@ -8,7 +8,7 @@ const ROOM: Room = {
   name: "Help",
   description: "Questions",
   maxSize: 3,
-  visibility: "private",
+  visibility: "public",
   members: ["bob"],
   defaultSubscriptions: ["a", "b"],
   syncHistoryOnJoin: 5,

@@ -66,21 +66,22 @@ interface AgentsFieldProperties {
   readonly agents: readonly AgentDraft[];
   /** Name of the event that a new agent listens to and answers with. */
   readonly firstEvent: string | undefined;
+  readonly isPrivate: boolean;
   readonly onChange: (agents: AgentDraft[]) => void;
 }
 
 /** The agents that take part in a room. */
-export function AgentsField({ agents, firstEvent = "*", onChange }: AgentsFieldProperties): JSX.Element {
+export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: AgentsFieldProperties): JSX.Element {
   const catalogue = useAgents().value ?? [];
   const choices = catalogue.map(({ agentType, title }) => [agentType, title] as const);
   const [agentType] = choices.find(([type]) => !agents.some((agent) => agent.agentType === type)) ?? [];
   const event = firstEvent === "*" ? "message" : firstEvent;
-  const mayAdd = agentType !== undefined && agents.length < MAX_AGENTS && may("session:create");
+  const mayAdd = !isPrivate && agentType !== undefined && agents.length < MAX_AGENTS && may("session:create");
   const added = mayAdd ? { agentType, events: event, answerEvent: event, instructions: "" } : null;
   return (
     <Parts
       title={text.agents}
-      why={text.agentsWhy}
+      why={isPrivate ? text.noAgents : text.agentsWhy}
       nameOf={text.agent}
       add={text.addAgent}
       added={added}

@@ -46,6 +46,7 @@ export const roomsText = {
   remove: (name: string) => `Remove ${name}`,
   agents: "Agents",
   agentsWhy: "Agents answer events. They work with the permissions and the credits of the person who has changed them last.",
+  noAgents: "A private room cannot have agents, because all members can read their sessions.",
   agent: (position: number) => `Agent ${position}`,
   agentType: "Agent",
   agentEvents: "Listens to",
