@@ -3200,7 +3200,7 @@ validate50.errors = vErrors;
 return errors === 0;
 }
 
-const schema96 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema96 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
 const schema97 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
 const schema100 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
 const pattern26 = new RegExp("^[A-Za-z0-9._:/-]*$", "");

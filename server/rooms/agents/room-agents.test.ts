@@ -56,7 +56,7 @@ test("an agent answers the events of its filter in one session, for the user who
   expect(items.filter(({ type }) => type === "turn_started").map(({ userId }) => userId)).toEqual(["bob", "bob", "bob"]);
 });
 
-test("a flood during a turn becomes one further turn with the newest events", async () => {
+test("of a flood during a turn, the agent gets the newest events and the number of the others", async () => {
   const { agents, state, ask, answer } = await start();
   await ask("First");
   const busy = await agents.next();
@@ -64,9 +64,14 @@ test("a flood during a turn becomes one further turn with the newest events", as
   await Promise.all(flood.map(ask));
   await expect.poll(state).toMatchObject({ working: true, waitingEvents: LIMITS.roomAgentEvents });
   busy.complete();
-  const prompt = await answer("Slowly, please.");
-  expect(dataIn(prompt)).toEqual(flood.slice(-LIMITS.roomAgentEvents));
-  expect(prompt).toContain(`${flood.length - LIMITS.roomAgentEvents} earlier events are omitted`);
+  const prompts = [await answer("Slowly, please.")];
+  // The end of the flood may still have been on its way into the backlog.
+  if (dataIn(prompts.join())?.at(-1) !== flood.at(-1)) prompts.push(await answer("Thank you."));
+  const received = prompts.flatMap((prompt) => dataIn(prompt) ?? []);
+  const omitted = prompts.map((prompt) => Number(/(\d+) earlier events are omitted/.exec(prompt)?.[1] ?? 0));
+  expect(dataIn(prompts[0] ?? "")).toHaveLength(LIMITS.roomAgentEvents);
+  expect(received.slice(-LIMITS.roomAgentEvents)).toEqual(flood.slice(-LIMITS.roomAgentEvents));
+  expect(omitted.reduce((sum, count) => sum + count, received.length)).toBe(flood.length);
 });
 
 test("failures reach the room and the state of the agent, and the next event is answered", async () => {

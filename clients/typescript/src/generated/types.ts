@@ -3817,7 +3817,10 @@ export interface RoomAgentState {
   error?: RoomAgentError;
 }
 
-/** Agents that take part in a room. Changing them requires `session:create` and `session:write`. */
+/**
+ * Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with
+ * `INVALID_MESSAGE`, because all members of the tenant can read their sessions.
+ */
 export type RoomAgents = RoomAgent[];
 
 /** Maximum number of people in a room at the same time. Each counts once, whatever the number of connections. */

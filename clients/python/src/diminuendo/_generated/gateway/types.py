@@ -4283,7 +4283,9 @@ class RoomAgent(TypedDict):
 
 
 RoomAgents: TypeAlias = list[RoomAgent]
-"""Agents that take part in a room. Changing them requires `session:create` and `session:write`."""
+"""Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with
+`INVALID_MESSAGE`, because all members of the tenant can read their sessions.
+"""
 
 
 class NewRoom(TypedDict):
