@@ -12,6 +12,6 @@ export declare const ArchivedSkill: Validator;
 export declare const ArchivedAutomation: Validator;
 export declare const ArchivedSetting: Validator;
 export declare const ArchivedRole: Validator;
-export declare const NewRoom: Validator;
+export declare const ArchivedRoom: Validator;
 export declare const ArchivedMember: Validator;
 export declare const ArchivedCredential: Validator;

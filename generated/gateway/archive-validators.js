@@ -2,7 +2,7 @@
 /* eslint-disable */
 import { codePoints, isNumeral, jsonBytes, utf8Bytes } from "../runtime/validation.ts";
 export const Archive = validate10;
-const schema11 = {"description":"The JSON in an exported ZIP archive. Each list is an entry with one item per line, such as `projects.jsonl`, unless its description\nnames other entries.","type":"object","properties":{"manifest":{"description":"The entry `manifest.json`.","$ref":"spec://protocol/#/$defs/ArchiveManifest"},"sessions":{"description":"The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}` and `baseline`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSession"}},"events":{"description":"The lines of the entries `sessions/{id}/events.jsonl`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/DurableEvent"}},"projects":{"description":"Projects.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Project"}},"files":{"description":"Uploaded files. Their content is in the entries `files/{hash}`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedFile"}},"skills":{"description":"Skills. Their files are in the entries `skills/{id}.zip`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSkill"}},"automations":{"description":"Automations.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedAutomation"}},"settings":{"description":"Configuration of the tenant, of projects and of sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSetting"}},"roles":{"description":"Roles of the tenant's own.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedRole"}},"rooms":{"description":"Definitions of rooms, without their events.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NewRoom"}},"members":{"description":"Members of the tenant.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedMember"}},"credentials":{"description":"Credentials, without their values.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedCredential"}}},"required":["manifest"],"$id":"spec://export/Archive"};
+const schema11 = {"description":"The JSON in an exported ZIP archive. Each list is an entry with one item per line, such as `projects.jsonl`, unless its description\nnames other entries.","type":"object","properties":{"manifest":{"description":"The entry `manifest.json`.","$ref":"spec://protocol/#/$defs/ArchiveManifest"},"sessions":{"description":"The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}` and `baseline`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSession"}},"events":{"description":"The lines of the entries `sessions/{id}/events.jsonl`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/DurableEvent"}},"projects":{"description":"Projects.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Project"}},"files":{"description":"Uploaded files. Their content is in the entries `files/{hash}`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedFile"}},"skills":{"description":"Skills. Their files are in the entries `skills/{id}.zip`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSkill"}},"automations":{"description":"Automations.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedAutomation"}},"settings":{"description":"Configuration of the tenant, of projects and of sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSetting"}},"roles":{"description":"Roles of the tenant's own.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedRole"}},"rooms":{"description":"Definitions of rooms, without their events.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedRoom"}},"members":{"description":"Members of the tenant.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedMember"}},"credentials":{"description":"Credentials, without their values.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedCredential"}}},"required":["manifest"],"$id":"spec://export/Archive"};
 const schema13 = {"description":"List of all other entries of an archive.","type":"object","properties":{"format":{"description":"Identifies an archive of a gateway.","type":"string","const":"diminuendo"},"version":{"description":"Version of the format. A gateway rejects versions that it does not know.","type":"integer","minimum":1,"maximum":2147483647},"entries":{"description":"The entries, in the order of the archive.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchiveEntry"}}},"required":["format","version","entries"]};
 const schema14 = {"description":"An entry of an archive.","type":"object","properties":{"name":{"description":"Path in the archive.","type":"string"},"size":{"description":"Size before compression, in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"executable":{"description":"Present for a workspace file that can be executed.","type":"boolean","const":true}},"required":["name","size","hash"]};
 const schema15 = {"description":"Non-negative integer.","type":"integer","minimum":0};
@@ -13138,7 +13138,7 @@ validate170.errors = vErrors;
 return errors === 0;
 }
 
-const schema377 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"]};
+const schema377 = {"description":"The definition of a room in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"createdBy":{"description":"User who created the room.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","createdBy"]};
 const schema378 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
 const schema379 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
 const schema380 = {"description":"Text that tells people what a room or an event is for.","type":"string","maxLength":2000};
@@ -13686,7 +13686,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))){
+if((((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.createdBy === undefined) && (missing0 = "createdBy"))){
 validate172.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -13895,6 +13895,35 @@ var valid0 = _errs22 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.createdBy !== undefined){
+let data10 = data.createdBy;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data10 === "string"){
+if(data10.length > 255 && func2(data10) > 255){
+validate172.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data10.length < 1){
+validate172.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate172.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -13915,7 +13944,7 @@ validate172.errors = vErrors;
 return errors === 0;
 }
 
-const schema398 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
+const schema399 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
 
 function validate186(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14023,8 +14052,8 @@ validate186.errors = vErrors;
 return errors === 0;
 }
 
-const schema401 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]};
-const schema402 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
+const schema402 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]};
+const schema403 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
 const pattern128 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
 function validate188(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -14454,7 +14483,7 @@ return errors === 0;
 }
 
 export const ArchiveManifest = validate190;
-const schema403 = {"description":"List of all other entries of an archive.","type":"object","properties":{"format":{"description":"Identifies an archive of a gateway.","type":"string","const":"diminuendo"},"version":{"description":"Version of the format. A gateway rejects versions that it does not know.","type":"integer","minimum":1,"maximum":2147483647},"entries":{"description":"The entries, in the order of the archive.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchiveEntry"}}},"required":["format","version","entries"],"$id":"spec://export/ArchiveManifest"};
+const schema404 = {"description":"List of all other entries of an archive.","type":"object","properties":{"format":{"description":"Identifies an archive of a gateway.","type":"string","const":"diminuendo"},"version":{"description":"Version of the format. A gateway rejects versions that it does not know.","type":"integer","minimum":1,"maximum":2147483647},"entries":{"description":"The entries, in the order of the archive.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchiveEntry"}}},"required":["format","version","entries"],"$id":"spec://export/ArchiveManifest"};
 
 function validate191(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14653,7 +14682,7 @@ return errors === 0;
 }
 
 export const ArchivedSession = validate193;
-const schema407 = {"description":"A session in an archive. Its status and its usage follow from its events.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"metadata":{"description":"Custom data of the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"archived":{"description":"True if the session accepts no turns.","type":"boolean"},"cwd":{"description":"Folder on the client's machine for which the session was opened.","type":"string","maxLength":4096},"repository":{"description":"Repository in the workspace.","$ref":"spec://protocol/#/$defs/SessionRepository"},"createdBy":{"description":"User who created the session.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"},"emptyFolders":{"description":"Folders of the workspace that contain no entry.","type":"array","items":{"type":"string"}},"baseline":{"description":"Versions of workspace files that no event has reported.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedBaselineFile"}}},"required":["id","name","agentType","metadata","archived","createdBy","createdAt","updatedAt","emptyFolders","baseline"],"$id":"spec://export/ArchivedSession"};
+const schema408 = {"description":"A session in an archive. Its status and its usage follow from its events.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"metadata":{"description":"Custom data of the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"archived":{"description":"True if the session accepts no turns.","type":"boolean"},"cwd":{"description":"Folder on the client's machine for which the session was opened.","type":"string","maxLength":4096},"repository":{"description":"Repository in the workspace.","$ref":"spec://protocol/#/$defs/SessionRepository"},"createdBy":{"description":"User who created the session.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"},"emptyFolders":{"description":"Folders of the workspace that contain no entry.","type":"array","items":{"type":"string"}},"baseline":{"description":"Versions of workspace files that no event has reported.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedBaselineFile"}}},"required":["id","name","agentType","metadata","archived","createdBy","createdAt","updatedAt","emptyFolders","baseline"],"$id":"spec://export/ArchivedSession"};
 
 function validate194(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -15391,7 +15420,7 @@ return errors === 0;
 }
 
 export const DurableEvent = validate198;
-const schema425 = {"description":"Any event of a session's log.","type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","queue.updated","files_skipped","context.restored","file_restored","session_rewound"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"}],"$id":"spec://export/DurableEvent"};
+const schema426 = {"description":"Any event of a session's log.","type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","queue.updated","files_skipped","context.restored","file_restored","session_rewound"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"}],"$id":"spec://export/DurableEvent"};
 
 function validate199(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -23173,7 +23202,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "context.restored")) || (data0 === "file_restored")) || (data0 === "session_rewound"))){
-validate198.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema425.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate198.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema426.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -23422,7 +23451,7 @@ return errors === 0;
 }
 
 export const Project = validate288;
-const schema660 = {"description":"A project groups sessions. Stored as the entry `project` in the project's configuration scope.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProjectId"},"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project. Empty if none was given.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true},"agentType":{"description":"Agent type of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"createdBy":{"description":"User who created the project.","$ref":"spec://protocol/#/$defs/UserId"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","description","metadata","createdAt","createdBy","updatedAt"],"$id":"spec://export/Project"};
+const schema661 = {"description":"A project groups sessions. Stored as the entry `project` in the project's configuration scope.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProjectId"},"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project. Empty if none was given.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true},"agentType":{"description":"Agent type of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"createdBy":{"description":"User who created the project.","$ref":"spec://protocol/#/$defs/UserId"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","description","metadata","createdAt","createdBy","updatedAt"],"$id":"spec://export/Project"};
 
 function validate289(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -23793,7 +23822,7 @@ return errors === 0;
 }
 
 export const ArchivedFile = validate291;
-const schema671 = {"description":"An uploaded file in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/FileId"},"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type.","type":"string","maxLength":127},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"createdBy":{"description":"User who uploaded the file.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of the upload.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","mimeType","hash","createdBy","createdAt"],"$id":"spec://export/ArchivedFile"};
+const schema672 = {"description":"An uploaded file in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/FileId"},"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type.","type":"string","maxLength":127},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"createdBy":{"description":"User who uploaded the file.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of the upload.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","mimeType","hash","createdBy","createdAt"],"$id":"spec://export/ArchivedFile"};
 
 function validate291(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedFile" */;
@@ -23969,7 +23998,7 @@ return errors === 0;
 }
 
 export const ArchivedSkill = validate292;
-const schema676 = {"description":"A skill in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SkillId"},"name":{"description":"Name of the skill, for people who read the archive. An import takes it from the files.","type":"string"},"enabled":{"description":"Whether the skill is enabled for the tenant.","type":"boolean"},"createdBy":{"description":"User who added the skill.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","enabled","createdBy"],"$id":"spec://export/ArchivedSkill"};
+const schema677 = {"description":"A skill in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SkillId"},"name":{"description":"Name of the skill, for people who read the archive. An import takes it from the files.","type":"string"},"enabled":{"description":"Whether the skill is enabled for the tenant.","type":"boolean"},"createdBy":{"description":"User who added the skill.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","enabled","createdBy"],"$id":"spec://export/ArchivedSkill"};
 
 function validate292(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedSkill" */;
@@ -24073,7 +24102,7 @@ return errors === 0;
 }
 
 export const ArchivedAutomation = validate293;
-const schema679 = {"description":"An automation in an archive, without its runs and secrets.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/AutomationId"},"definition":{"description":"Name, prompt, triggers and policies.","$ref":"spec://protocol/#/$defs/NewAutomation"},"state":{"$ref":"spec://protocol/#/$defs/AutomationState"},"sessionId":{"description":"Session in which all runs work.","$ref":"spec://protocol/#/$defs/SessionId"},"createdBy":{"description":"User for whom the automation acts.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","definition","state","createdBy","createdAt"],"$id":"spec://export/ArchivedAutomation"};
+const schema680 = {"description":"An automation in an archive, without its runs and secrets.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/AutomationId"},"definition":{"description":"Name, prompt, triggers and policies.","$ref":"spec://protocol/#/$defs/NewAutomation"},"state":{"$ref":"spec://protocol/#/$defs/AutomationState"},"sessionId":{"description":"Session in which all runs work.","$ref":"spec://protocol/#/$defs/SessionId"},"createdBy":{"description":"User for whom the automation acts.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","definition","state","createdBy","createdAt"],"$id":"spec://export/ArchivedAutomation"};
 
 function validate294(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -24538,7 +24567,7 @@ return errors === 0;
 }
 
 export const ArchivedSetting = validate298;
-const schema697 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"],"$id":"spec://export/ArchivedSetting"};
+const schema698 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"],"$id":"spec://export/ArchivedSetting"};
 
 function validate298(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedSetting" */;
@@ -24560,7 +24589,7 @@ validate298.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properti
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "project")) || (data0 === "session"))){
-validate298.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema697.properties.scope.enum},message:"must be equal to one of the allowed values"}];
+validate298.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema698.properties.scope.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -24669,7 +24698,7 @@ return errors === 0;
 }
 
 export const ArchivedRole = validate299;
-const schema701 = {"description":"A role of the tenant's own in an archive.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"},"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["name","permissions"],"$id":"spec://export/ArchivedRole"};
+const schema702 = {"description":"A role of the tenant's own in an archive.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"},"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["name","permissions"],"$id":"spec://export/ArchivedRole"};
 
 function validate299(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedRole" */;
@@ -24789,8 +24818,8 @@ validate299.errors = vErrors;
 return errors === 0;
 }
 
-export const NewRoom = validate300;
-const schema704 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/NewRoom"};
+export const ArchivedRoom = validate300;
+const schema705 = {"description":"The definition of a room in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"createdBy":{"description":"User who created the room.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","createdBy"],"$id":"spec://export/ArchivedRoom"};
 
 function validate301(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -24971,13 +25000,13 @@ return errors === 0;
 
 
 function validate300(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/NewRoom" */;
+/*# sourceURL="spec://export/ArchivedRoom" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))){
+if((((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.createdBy === undefined) && (missing0 = "createdBy"))){
 validate300.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -25186,6 +25215,35 @@ var valid0 = _errs22 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.createdBy !== undefined){
+let data10 = data.createdBy;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data10 === "string"){
+if(data10.length > 255 && func2(data10) > 255){
+validate300.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data10.length < 1){
+validate300.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate300.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -25207,7 +25265,7 @@ return errors === 0;
 }
 
 export const ArchivedMember = validate311;
-const schema717 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"],"$id":"spec://export/ArchivedMember"};
+const schema719 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"],"$id":"spec://export/ArchivedMember"};
 
 function validate311(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedMember" */;
@@ -25317,7 +25375,7 @@ return errors === 0;
 }
 
 export const ArchivedCredential = validate312;
-const schema720 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/ArchivedCredential"};
+const schema722 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/ArchivedCredential"};
 
 function validate312(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedCredential" */;

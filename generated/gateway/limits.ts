@@ -164,7 +164,7 @@ export const LIMITS = {
   ownRoles: 100,
   /** Maximum number of members with spending limits of their own. In members. */
   memberLimits: 1000,
-  /** Maximum number of entries in an exported or imported archive. In entries. */
+  /** Maximum number of entries in an exported or imported archive, and of the folders that an import creates. In entries. */
   archiveEntries: 500000,
   /** Maximum size of an entry of an archive before compression. In bytes. */
   archiveEntryBytes: 4000000000,
@@ -176,6 +176,10 @@ export const LIMITS = {
   archiveItems: 100000,
   /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes. */
   archiveJsonBytes: 67108864,
+  /** Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. In values. */
+  archiveJsonValues: 4000000,
+  /** Maximum number of archives that are kept for a member. A further export removes the oldest one. In archives. */
+  keptExports: 3,
   /** Time for which the archive of an export is kept. In ms. */
   exportTime: 604800000,
   /** Maximum number of exports and imports of a member that have not ended. In jobs. */

@@ -543,7 +543,7 @@ export interface Archive {
   /** Roles of the tenant's own. */
   roles?: ArchivedRole[];
   /** Definitions of rooms, without their events. */
-  rooms?: NewRoom[];
+  rooms?: ArchivedRoom[];
   /** Members of the tenant. */
   members?: ArchivedMember[];
   /** Credentials, without their values. */
@@ -644,6 +644,29 @@ export interface ArchivedRole {
   description?: string;
   /** Permissions that the role grants. The caller must have all of them. */
   permissions: Permission[];
+}
+
+/** The definition of a room in an archive. */
+export interface ArchivedRoom {
+  id: RoomId;
+  name: RoomName;
+  description?: RoomDescription;
+  /** Maximum number of people; unlimited by default. */
+  maxSize?: RoomCapacity;
+  /** Audience of the room; `public` by default. */
+  visibility?: RoomVisibility;
+  /** Users who are invited, if the room is private. */
+  members?: RoomMembers;
+  /** Events that clients receive unless they choose others; all by default. */
+  defaultSubscriptions?: RoomSubscriptions;
+  /** Number of stored events that clients receive when they join; none by default. */
+  syncHistoryOnJoin?: RoomJoinHistory;
+  /** Events that the room accepts; any by default, without storing them. */
+  events?: RoomEventDefinitions;
+  /** Agents that take part; none by default. */
+  agents?: RoomAgents;
+  /** User who created the room. */
+  createdBy: UserId;
 }
 
 /** A session in an archive. Its status and its usage follow from its events. */
@@ -1698,7 +1721,7 @@ export interface Export {
   sessionId?: SessionId;
   /** The archive: an uploaded file that only the caller can read. Present when the state is `done`. */
   file?: UploadedFile;
-  /** Time at which the archive is deleted. */
+  /** Time at which the archive is deleted, or was deleted because the caller has `keptExports` newer ones. */
   expiresAt?: Instant;
   /** Present when the state is `done`. */
   report?: TransferReport;

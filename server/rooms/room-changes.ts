@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { NewRoom, RoomPatch } from "../../generated/gateway/types.ts";
 import { RoomError } from "../../rooms/src/core/room-error.ts";
@@ -39,6 +40,15 @@ export class RoomChanges {
       if (existing === undefined || definitionOf(existing).record.incarnation !== incarnation) throw error;
       return definitionOf(existing);
     }
+  }
+
+  /** Creates a room of an imported archive. The limit on the rate of new rooms does not apply. */
+  async import({ id, ...settings }: NewRoom, createdBy: string): Promise<void> {
+    const { rooms, tenantId } = this.#tenant;
+    requirePermission(this.#caller, "room:create");
+    if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
+    const record = this.#checked({ name: settings.name, incarnation: randomUUID(), createdBy }, settings);
+    await rooms.create(toDefinition(tenantId, id, record, 0), null);
   }
 
   update(id: string, patch: RoomPatch, ifMatch: string | undefined): Promise<RecordedDefinition> {

@@ -51,8 +51,20 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
     return endTransfer({ direction: "export", id: job.id, origin: by.origin }, result, tally.findings.problems);
   };
   const file = { id: job.id, name, mimeType: "application/zip", createdBy: by.userId, expiresAt, isPrivate: true };
+  await removeOldArchives(input, run);
   await uploads.store(tenantId, by.origin, { path }, file, end);
   return [];
+}
+
+/** Makes room for one more archive of the caller. Archives do not count against the quota, so their number is limited. */
+async function removeOldArchives({ by }: ExportInput, { storage, uploads, tenantId, now }: TransferRun): Promise<void> {
+  const own = "id IN (SELECT id FROM transfers WHERE created_by = ? AND kind = 'export')";
+  const newestFirst = await uploads.rows(tenantId, [own, by.userId], 2 * LIMITS.keptExports);
+  for (const row of newestFirst.slice(LIMITS.keptExports - 1)) {
+    const sql = "UPDATE transfers SET result = json_set(result, '$.expiresAt', min(result ->> 'expiresAt', ?)) WHERE id = ?";
+    await storage.transact({ kind: "registry", tenantId }, [{ sql, params: [new Date(now()).toISOString(), row.id] }]);
+    await uploads.purge(tenantId, by.origin, row);
+  }
 }
 
 /** Returns the IDs of the sessions in the archive. */

@@ -1,10 +1,11 @@
-import { chmod, mkdir, readdir, readFile, stat, symlink, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readdir, readFile, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
-import type { Automation, DurableEvent, Session } from "../../generated/gateway/types.ts";
+import type { Automation, DurableEvent, Export, Session } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { formOf, skillText } from "../skills/testing/skill-uploads.ts";
+import { Layout } from "../storage/layout.ts";
 import { startTestGateway, type TestGateway } from "../testing/test-gateway.ts";
 import { entriesOf, sha256 } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
@@ -32,7 +33,12 @@ test("a tenant moves to another gateway with everything, where its export has th
   await ada.call("POST", `skills/${skill.id}/enable`, { projectId: project.id });
   await ada.call("PATCH", "settings", { settings: { "journal.retentionDays": 90, theme: { dark: true } } });
   await ada.call("PUT", "roles/reviewer", { description: "Reads", permissions: ["session:read"] });
-  await ada.call("POST", "rooms", { id: "lobby", name: "Lobby", visibility: "private", members: ["bob"], events: [{ name: "message" }] });
+  await new TransferClient(gateway, "acme~bob").call("POST", "rooms", {
+    id: "lobby",
+    name: "Lobby",
+    visibility: "private",
+    events: [{ name: "message" }],
+  });
   await ada.call("PUT", "credentials/MODEL_KEY", { value: "the-secret-value" });
   const triggers = [{ type: "schedule", cron: "0 3 1 1 *", timeZone: "UTC" }];
   await ada.call("POST", "automations", { name: "Yearly", projectId: project.id, prompt: "Report", triggers });
@@ -104,6 +110,7 @@ test("a tenant moves to another gateway with everything, where its export has th
   expect((await there.ada.items(`sessions/${coding}/events`)).slice(0, -1)).toEqual(events);
   for (const path of ["projects", "roles", "rooms"]) expect(await there.ada.items(path)).toEqual(await ada.items(path));
   expect(await there.ada.call("GET", `files/${fileId}`)).toEqual(await ada.call("GET", `files/${fileId}`));
+  expect(await there.ada.call("GET", "rooms/lobby")).toMatchObject({ visibility: "private", createdBy: "bob" });
   expect(await there.ada.call("GET", "settings")).toEqual(await ada.call("GET", "settings"));
   expect(await there.ada.download(fileId)).toEqual(picture);
   const [{ id, nextRunAt }] = (await ada.items<Automation>("automations")) as [Automation];
@@ -180,20 +187,31 @@ test("the archive ends a turn that runs during the export, and the original cont
   expect(await ada.call("GET", `sessions/${sessionId}`)).toMatchObject({ status: "waiting" });
 });
 
-test("a damaged database costs only its session", async () => {
+test("a damaged database costs only its session, and lost content only its file", async () => {
   const { gateway, ada, socket } = await started();
   const [damaged] = [await socket.createSession("echo"), await socket.createSession("echo")];
   await write(join(gateway.dataDir, "sessions", damaged, "session.db"), "not a database".repeat(100));
-  const exported = await ada.export({ what: "sessions" });
-  expect(countsOf(exported)).toEqual({ sessions: "1 done, 1 failed" });
-  expect(exported.problems).toEqual([`error sessions/${damaged}/ The database of the session is damaged.`]);
-  expect(Object.keys(await entriesOf(exported.archive))).toHaveLength(3);
+  await ada.upload("lost", "lost.txt");
+  await rm(new Layout(gateway.dataDir).object("acme", sha256("lost")));
+  const exported = await ada.export();
+  expect(countsOf(exported)).toEqual({ sessions: "1 done, 1 failed", files: "1 failed" });
+  expect(exported.problems).toEqual([
+    `error sessions/${damaged}/ The database of the session is damaged.`,
+    `error files/${sha256("lost")} The content of the file "lost.txt" is missing.`,
+  ]);
+  expect(Object.keys(await entriesOf(exported.archive)).filter((name) => name.includes(damaged))).toEqual([]);
 });
 
-test("an archive expires", async () => {
+test("an archive expires, and only the newest ones of a member are kept", async () => {
   let ahead = 0;
   const ada = new TransferClient(await startTestGateway({ withTokens: true, now: () => Date.now() + ahead }));
+  const oldest = await ada.export({ what: "sessions" });
+  for (let count = 1; count < LIMITS.keptExports; count++) await ada.export({ what: "sessions" });
+  expect(await ada.items("files")).toHaveLength(LIMITS.keptExports);
   const { file, expiresAt = "" } = await ada.export({ what: "sessions" });
+  expect(await ada.items("files")).toHaveLength(LIMITS.keptExports);
+  expect(await ada.refusal("GET", `files/${oldest.id}`)).toBe("FILE_NOT_FOUND");
+  expect(Date.parse((await ada.call<Export>("GET", `exports/${oldest.id}`)).expiresAt ?? "")).toBeLessThanOrEqual(Date.now());
   expect(Date.parse(expiresAt) - Date.parse(file?.createdAt ?? "")).toBeCloseTo(LIMITS.exportTime, -5);
   ahead = LIMITS.exportTime;
   expect(await ada.refusal("GET", `files/${file?.id}`)).toBe("FILE_NOT_FOUND");

@@ -75,7 +75,7 @@ export class TransferJobs {
       const run = { ...this.#services, ...context, membership, folder, tally, root: storage.layout.root, limits: LIMITS };
       return await currentOrigin.run(by.origin, () => work(run));
     } catch (error) {
-      if (error instanceof StorageError && error.failure === "full") throw new JobError("The disk of the gateway is full.");
+      if (error instanceof StorageError && error.failure === "full") throw new JobError("The disk of the gateway is almost full.");
       if (!(error instanceof TransferError || (error instanceof GatewayError && error.code === "FORBIDDEN"))) throw error;
       // Another attempt would end the same way, so the job is done.
       return endTransfer({ direction, id: job.id, origin: by.origin }, { error: safeMessage(error.message) }, tally.findings.problems);

@@ -16,7 +16,7 @@ import type { ArchiveThreadOptions } from "./archive/archive-thread.ts";
 /** The parts of the gateway that exports read and imports write. */
 export interface TransferServices {
   readonly storage: Storage;
-  readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "withLocalFile" | "usage">;
+  readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant">;
   readonly broadcaster: Pick<Broadcaster, "announce">;

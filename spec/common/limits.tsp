@@ -239,7 +239,7 @@ enum Limit {
   /** Maximum number of members with spending limits of their own. */
   @unit("members") memberLimits: 1000,
 
-  /** Maximum number of entries in an exported or imported archive. */
+  /** Maximum number of entries in an exported or imported archive, and of the folders that an import creates. */
   @unit("entries") archiveEntries: 500000,
 
   /** Maximum size of an entry of an archive before compression. */
@@ -256,6 +256,12 @@ enum Limit {
 
   /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. */
   @unit("bytes") archiveJsonBytes: 67108864,
+
+  /** Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. */
+  @unit("values") archiveJsonValues: 4000000,
+
+  /** Maximum number of archives that are kept for a member. A further export removes the oldest one. */
+  @unit("archives") keptExports: 3,
 
   /** Time for which the archive of an export is kept. */
   @unit("ms") exportTime: 604800000,

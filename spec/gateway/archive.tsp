@@ -36,7 +36,7 @@ model Archive {
   roles?: ArchivedRole[];
 
   /** Definitions of rooms, without their events. */
-  rooms?: NewRoom[];
+  rooms?: ArchivedRoom[];
 
   /** Members of the tenant. */
   members?: ArchivedMember[];
@@ -206,6 +206,14 @@ model ArchivedSetting {
 model ArchivedRole {
   name: RoleName;
   ...NewRole;
+}
+
+/** The definition of a room in an archive. */
+model ArchivedRoom {
+  ...NewRoom;
+
+  /** User who created the room. */
+  createdBy: UserId;
 }
 
 /** A member of an exported tenant. */

@@ -176,7 +176,7 @@ model Export {
   /** The archive: an uploaded file that only the caller can read. Present when the state is `done`. */
   file?: UploadedFile;
 
-  /** Time at which the archive is deleted. */
+  /** Time at which the archive is deleted, or was deleted because the caller has `keptExports` newer ones. */
   expiresAt?: Instant;
 
   /** Present when the state is `done`. */

@@ -5,6 +5,7 @@ import type { SessionRecord } from "../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
+import { hasMoreValues } from "./json-values.ts";
 import { exportSession } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { ZipWriter } from "./zip-writer.ts";
@@ -43,11 +44,13 @@ export class ArchiveExport {
 
   /** Adds a list, unless it is empty. */
   addList(name: ListName, items: readonly unknown[]): void {
-    const { archiveItems, archiveJsonBytes } = this.#context.limits;
-    const pieces = [...linePieces(items.map((item) => JSON.stringify(item)))];
-    if (items.length > archiveItems || pieces.reduce((sum, { length }) => sum + length, 0) > archiveJsonBytes) {
+    const { archiveItems, archiveJsonBytes, archiveJsonValues } = this.#context.limits;
+    const lines = items.map((item) => JSON.stringify(item));
+    const pieces = [...linePieces(lines)];
+    const bytes = pieces.reduce((sum, { length }) => sum + length, 0);
+    if (items.length > archiveItems || bytes > archiveJsonBytes || hasMoreValues(lines, archiveJsonValues)) {
       throw new TransferError(
-        `The list of ${name} exceeds the maximum of ${archiveItems} items or ${archiveJsonBytes} bytes. Delete some.`,
+        `The list of ${name} exceeds the maximum of ${archiveItems} items, ${archiveJsonBytes} bytes or ${archiveJsonValues} values. Delete some.`,
       );
     }
     if (items.length > 0) this.#add(listEntry(name), pieces);

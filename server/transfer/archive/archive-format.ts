@@ -5,6 +5,8 @@ import type { Archive, ArchiveEntry } from "../../../generated/gateway/types.ts"
 /** Version of the format that the gateway writes, and the newest one that it reads. */
 export const ARCHIVE_VERSION = 1;
 export const MANIFEST = "manifest.json";
+/** Maximum number of parts of a path. */
+const MAX_DEPTH = 100;
 
 /** Name of a list with one item per line. */
 export type ListName = Exclude<keyof Archive, "manifest" | "sessions" | "events">;
@@ -12,9 +14,7 @@ export type ListName = Exclude<keyof Archive, "manifest" | "sessions" | "events"
 export type ItemOf<Name extends ListName> = NonNullable<Archive[Name]>[number];
 
 /** Limits of an archive. An export keeps them too, so that every archive can be imported. */
-export type ArchiveLimits = {
-  readonly [Name in "archiveEntries" | "archiveEntryBytes" | "archiveBytes" | "archiveRatio" | "archiveItems" | "archiveJsonBytes"]: number;
-};
+export type ArchiveLimits = { readonly [Name in Extract<keyof typeof LIMITS, `archive${string}`>]: number };
 export const ARCHIVE_LIMITS: ArchiveLimits = LIMITS;
 
 /** Lists that an import only reports. They differ between gateways until people have joined. */
@@ -52,6 +52,7 @@ export function pathDefect(path: string): string | null {
   if (path.includes("\\")) return "The path contains a backslash.";
   if (path.includes("\0") || path.includes("\ufffd")) return "The path contains NUL, or is not valid UTF-8.";
   const parts = path.split("/");
+  if (parts.length > MAX_DEPTH) return `The path has more than ${MAX_DEPTH} parts.`;
   if (parts.includes("..")) return "The path leads out of its folder.";
   return parts.includes("") || parts.includes(".") ? 'The path has an empty part or a "." part.' : null;
 }

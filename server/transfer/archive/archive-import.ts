@@ -1,4 +1,4 @@
-import { closeSync, openSync, readSync, statfsSync, statSync } from "node:fs";
+import { closeSync, openSync, readSync, statSync } from "node:fs";
 import * as validators from "../../../generated/gateway/archive-validators.js";
 import type { ImportFormat } from "../../../generated/gateway/types.ts";
 import type { Validator } from "../../../generated/runtime/validation.ts";
@@ -7,7 +7,9 @@ import { ConversationImport, type JsonFile } from "../conversations/conversation
 import { TransferError } from "../transfer-error.ts";
 import { type ListName, listEntry, MANIFEST } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
+import { hasRoom } from "./disk-room.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
+import { hasMoreValues } from "./json-values.ts";
 import { ListedEntries } from "./listed-entries.ts";
 import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
 import { archivedSessions } from "./session-import.ts";
@@ -39,7 +41,7 @@ const VALIDATORS: Readonly<Record<ListName, Validator>> = {
   automations: validators.ArchivedAutomation,
   settings: validators.ArchivedSetting,
   roles: validators.ArchivedRole,
-  rooms: validators.NewRoom,
+  rooms: validators.ArchivedRoom,
   members: validators.ArchivedMember,
   credentials: validators.ArchivedCredential,
 };
@@ -48,8 +50,6 @@ const VALIDATORS: Readonly<Record<ListName, Validator>> = {
 const CONVERSATIONS = /^(?!__MACOSX\/)(.*\/)?conversations(-\d+)?\.jsonl?$/i;
 /** Limits of a batch: each is one transaction of the registry. */
 const [BATCH_SESSIONS, BATCH_MS] = [100, 200];
-/** Space that an import leaves free for the sessions that run meanwhile. */
-const RESERVE_BYTES = 64 * 1024 * 1024;
 
 /** Reads the file of an import: the archive of a gateway, or conversations of another product. */
 export class ArchiveImport {
@@ -71,8 +71,7 @@ export class ArchiveImport {
     const { path, name, folder } = this.#request;
     if (isZip(path)) await this.#openZip();
     else this.#openConversations([{ name, size: statSync(path).size, read: () => readFilePieces(path) }]);
-    const { bavail, bsize } = statfsSync(folder);
-    if (this.#bytes + RESERVE_BYTES > bavail * bsize) {
+    if (!hasRoom(folder, this.#bytes)) {
       throw new TransferError(`The gateway has no room for the ${this.#bytes} bytes of the file. Ask its operator for more disk space.`);
     }
   }
@@ -106,6 +105,9 @@ export class ArchiveImport {
         if (lines.push(line) > limits.archiveItems)
           throw new TransferError(`The list exceeds the maximum of ${limits.archiveItems} lines.`);
       });
+      const texts = lines.map(([text]) => text ?? "");
+      if (hasMoreValues(texts, limits.archiveJsonValues))
+        throw new TransferError(`The list has more than ${limits.archiveJsonValues} values.`);
     } catch (error) {
       tally.error({ entry }, messageOf(error));
       return [];

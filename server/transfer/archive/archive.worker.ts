@@ -1,22 +1,31 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { toStorageError } from "../../../log/storage-error.ts";
+import { StorageError, toStorageError } from "../../../log/storage-error.ts";
 import { Layout } from "../../storage/layout.ts";
 import type { CallMessage, ThreadOptions } from "../../storage/requests.ts";
 import { post } from "../../storage/thread.ts";
 import { Tally } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { Outcome, ThreadStart } from "./archive-thread.ts";
+import { hasRoom } from "./disk-room.ts";
 
 /* Thread that writes or reads one archive. It handles one call at a time. */
+
+/** Time between two checks of the free space, in ms. */
+const DISK_CHECK_MS = 100;
 
 const tally = new Tally();
 let target: object | undefined;
 
 async function start({ work, limits, aborted }: ThreadStart): Promise<void> {
+  const { root } = workerData as ThreadOptions;
+  let checkedAt = Number.NEGATIVE_INFINITY;
   const checkAborted = () => {
     if (Atomics.load(aborted, 0) !== 0) throw new Error("The job was aborted.");
+    if (performance.now() - checkedAt < DISK_CHECK_MS) return;
+    checkedAt = performance.now();
+    if (!hasRoom(root)) throw new StorageError("full", "The disk is almost full.");
   };
-  const context = { layout: new Layout((workerData as ThreadOptions).root), limits, tally, checkAborted };
+  const context = { layout: new Layout(root), limits, tally, checkAborted };
   if ("exportTo" in work) target = new (await import("./archive-export.ts")).ArchiveExport(work.exportTo, context);
   else target = new (await import("./archive-import.ts")).ArchiveImport(work, context);
 }

@@ -3,6 +3,7 @@ import { explain, type Validator } from "../../../generated/runtime/validation.t
 import { parsedJson } from "../../foundation/parsed-json.ts";
 import { truncate } from "../../security/error-message.ts";
 import { TransferError } from "../transfer-error.ts";
+import { hasMoreValues } from "./json-values.ts";
 
 /** Maximum length of the reason that a validator gives. It may list all types of events. */
 const REASON_LENGTH = 120;
@@ -15,6 +16,8 @@ const REASON_LENGTH = 120;
  */
 export function checkedJson<Value>(text: string | null, validate: Validator): Value {
   if (text === null) throw new TransferError("The text is too long, or not valid UTF-8.");
+  if (hasMoreValues([text], LIMITS.archiveJsonValues))
+    throw new TransferError(`The JSON has more than ${LIMITS.archiveJsonValues} values.`);
   const value = parsedJson(text);
   if (value === undefined) throw new TransferError("The text is not valid JSON.");
   // Values from clients have this limit, and events and records put a few levels around them.

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { closeSync, mkdirSync, openSync, rmSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, sep } from "node:path";
 import { buffer } from "node:stream/consumers";
 import * as validators from "../../../generated/gateway/archive-validators.js";
 import type { ArchiveEntry, ArchiveManifest } from "../../../generated/gateway/types.ts";
@@ -26,6 +26,8 @@ export class ListedEntries {
   readonly #listed: ReadonlyMap<string, ArchiveEntry>;
   readonly #packed: ReadonlyMap<string, ZipEntry>;
   readonly #used = new Set<string>();
+  /** Number of folders that were created. One short path can create many. */
+  #folders = 0;
 
   private constructor(zip: ZipReader, folder: string, { entries }: ArchiveManifest, context: ThreadContext) {
     this.#zip = zip;
@@ -122,10 +124,8 @@ export class ListedEntries {
     const defect = this.defectOf(name);
     if (defect !== null) throw new TransferError(defect);
     if (hash !== undefined && listed?.hash !== hash) throw new TransferError("The content does not match the hash in its name.");
-    const file = withValidName(() => {
-      mkdirSync(dirname(path), { recursive: true });
-      return openSync(path, "wx", listed?.executable ? 0o777 : 0o666);
-    });
+    this.makeFolder(dirname(path));
+    const file = withValidName(() => openSync(path, "wx", listed?.executable ? 0o777 : 0o666));
     try {
       for await (const piece of this.read(name)) writeFileSync(file, piece);
     } catch (error) {
@@ -135,10 +135,19 @@ export class ListedEntries {
       closeSync(file);
     }
   }
+
+  /** Creates a folder with its parents. @throws TransferError if the file system rejects the name, or the archive has too many folders */
+  makeFolder(path: string): void {
+    const { checkAborted, limits } = this.#context;
+    checkAborted();
+    if (this.#folders >= limits.archiveEntries) throw new TransferError(`The archive has more than ${limits.archiveEntries} folders.`);
+    const first = withValidName(() => mkdirSync(path, { recursive: true }));
+    if (first !== undefined) this.#folders += path.slice(first.length).split(sep).length;
+  }
 }
 
 /** Creates a file or folder. @throws TransferError if the file system rejects its name */
-export function withValidName<Result>(create: () => Result): Result {
+function withValidName<Result>(create: () => Result): Result {
   try {
     return create();
   } catch (error) {

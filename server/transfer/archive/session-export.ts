@@ -53,7 +53,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const emptyFolders = existsSync(layout.workspace(id))
     ? visitWorkspace(
         join(realpathSync.native(layout.session(id)), "workspace"),
-        { skipped: new Set(skills.map(({ folder }) => folder)), maxFileBytes: limits.archiveEntryBytes },
+        { skipped: new Set(skills.map(({ folder }) => folder)), prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
         {
           file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable),
           leftOut: (path, reason) => tally.warn({ entry: names.workspace + path }, reason),

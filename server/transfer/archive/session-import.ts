@@ -1,4 +1,3 @@
-import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import * as validators from "../../../generated/gateway/archive-validators.js";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -14,7 +13,7 @@ import { TransferError } from "../transfer-error.ts";
 import { pathDefect, sessionEntries } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
 import { eachLine } from "./file-pieces.ts";
-import { type ListedEntries, withValidName } from "./listed-entries.ts";
+import type { ListedEntries } from "./listed-entries.ts";
 import { type AppendEvent, buildLog } from "./session-builder.ts";
 import { atRest } from "./session-export.ts";
 import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } from "./session-source.ts";
@@ -83,7 +82,7 @@ class SessionImport {
   #recordOf(id: string, described: ArchivedSession): SessionRecord {
     const { name, agentType, projectId, metadata, archived, cwd = null, repository, createdBy, emptyFolders, baseline } = described;
     if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID is not that in the name of the entry.");
-    for (const path of emptyFolders) checkPath(path);
+    for (const path of emptyFolders) checkPath(this.#names.workspace + path);
     for (const { path } of baseline) checkRecordedPath(path);
     const stored = this.#entries.find(this.#names.baseline)?.size ?? 0;
     if (baseline.some(({ offset, size }) => offset !== null && (offset + size > stored || size > LIMITS.iterationBytes))) {
@@ -133,8 +132,7 @@ class SessionImport {
     };
     for (const name of names) await attempt(name, () => this.#extract(id, name));
     for (const path of emptyFolders) {
-      const create = () => mkdirSync(join(staging.workspace(id), path), { recursive: true });
-      await attempt(this.#names.workspace + path, async () => withValidName(create));
+      await attempt(this.#names.workspace + path, async () => this.#entries.makeFolder(join(staging.workspace(id), path)));
     }
     if (baseline.length === 0) return;
     await new BaselinePack(staging, id).writeIndex(

@@ -7,6 +7,6 @@ export interface ThreadContext {
   readonly layout: Layout;
   readonly limits: ArchiveLimits;
   readonly tally: Tally;
-  /** @throws Error if the job was aborted */
+  /** @throws Error if the job was aborted, or the disk is almost full */
   readonly checkAborted: () => void;
 }

@@ -17,6 +17,8 @@ export interface WorkspaceVisitor {
 export interface WorkspaceOptions {
   /** Further folders that are left out without a report. */
   readonly skipped: ReadonlySet<string>;
+  /** Beginning of the names of the entries. */
+  readonly prefix: string;
   readonly maxFileBytes: number;
 }
 
@@ -38,7 +40,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
   };
   const visitChild = (path: string, child: Dirent): boolean => {
     if (child.isDirectory() && (CACHES.has(child.name) || options.skipped.has(path))) return false;
-    const defect = pathDefect(path) ?? (child.isDirectory() ? null : visitFile(path, child));
+    const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(path, child));
     if (defect !== null) visitor.leftOut(path, defect);
     else if (child.isDirectory()) visitFolder(path);
     return defect === null;

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { inOneLine } from "../../foundation/in-one-line.ts";
 import { isRecord } from "../../foundation/is-record.ts";
@@ -7,6 +8,7 @@ import { truncate } from "../../security/error-message.ts";
 import { DEFAULT_NAME } from "../../sessions/default-name.ts";
 import { newRecord } from "../../sessions/session-record.ts";
 import { titleOf } from "../../sessions/session-title.ts";
+import { hasMoreValues } from "../archive/json-values.ts";
 import { buildLog } from "../archive/session-builder.ts";
 import type { ImportContext, ReadSession, SessionSource } from "../archive/session-source.ts";
 import type { Location } from "../tally.ts";
@@ -122,6 +124,9 @@ type Parsed = { json: unknown } | { defect: string };
 /** Parses an element. Some tools put the list of conversations into an object. */
 function valuesOf(element: JsonElement): Parsed[] {
   if ("defect" in element) return [element];
+  if (hasMoreValues([element.text], LIMITS.archiveJsonValues)) {
+    return [{ defect: `The conversation has more than ${LIMITS.archiveJsonValues} JSON values.` }];
+  }
   const json = parsedJson(element.text);
   if (json === undefined) return [{ defect: "The element is not valid JSON." }];
   const wrapped = isRecord(json) ? listIn(json["conversations"]) : [];

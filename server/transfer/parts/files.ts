@@ -2,6 +2,7 @@ import { stat } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedFile } from "../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../request/authorize.ts";
+import { MissingObjectError } from "../../uploads/objects/objects.ts";
 import { derivedId } from "../derived-id.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, extractor, timeIn } from "./archive-part.ts";
@@ -17,7 +18,8 @@ export const files: ArchivePart<"files"> = {
     for (const { file } of found.reverse()) {
       const { id, name, mimeType, hash, createdBy, createdAt } = file;
       const entry = entryOf(hash);
-      if (!added.has(hash)) added.set(hash, await uploads.withLocalFile(tenantId, file, (path) => call("addFile", entry, path)));
+      const add = (path: string) => call("addFile", entry, path);
+      if (!added.has(hash)) added.set(hash, await uploads.withLocalFile(tenantId, file, add).catch(falseIfMissing));
       if (added.get(hash)) items.push({ id, name, mimeType, hash, createdBy, createdAt });
       else tally.fail("files", { entry }, `The content of the file "${name}" is missing.`);
     }
@@ -50,4 +52,9 @@ export const files: ArchivePart<"files"> = {
 
 function entryOf(hash: string): string {
   return `files/${hash}`;
+}
+
+function falseIfMissing(error: unknown): false {
+  if (error instanceof MissingObjectError) return false;
+  throw error;
 }

@@ -1,10 +1,10 @@
-import { randomUUID } from "node:crypto";
 import { requirePermission } from "../../request/authorize.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { withGatewayErrors } from "../../rooms/room-errors.ts";
 import { settingsOf } from "../../rooms/room-record.ts";
 import { definitionOf } from "../../rooms/room-resource.ts";
 import { userOf } from "../../rooms/room-user.ts";
+import { listEntry } from "../archive/archive-format.ts";
 import type { ArchivePart } from "./archive-part.ts";
 
 /** Definitions of the rooms that members have created. Their events are not exported. */
@@ -12,16 +12,23 @@ export const rooms: ArchivePart<"rooms"> = {
   name: "rooms",
   keyOf: ({ id }) => id,
 
-  async export({ rooms: directory, configStore, tenantId, membership }) {
-    if (!membership.may("room:read") || !(await configStore.mayHaveEntries())) return [];
-    const visible = (await directory.of(tenantId)).rooms.list(userOf(membership));
+  async export({ rooms: directory, configStore, tenantId, membership, tally }) {
+    if (!(await configStore.mayHaveEntries())) return [];
+    const live = (await directory.of(tenantId)).rooms;
+    const stored = live.list().filter((room) => !room.isInbox && room.definition.createdBy !== undefined);
+    const visible = stored.filter((room) => live.sees(userOf(membership), room)).map(definitionOf);
+    const at = { entry: listEntry("rooms") };
+    const hidden = stored.length - visible.length;
+    if (hidden > 0) tally.warn(at, `Rooms that you may not see are not exported: ${hidden}. Seeing all of them requires room:manage.`);
+    for (const { id, record } of visible) {
+      if (record.events?.some(({ history }) => history?.enabled)) tally.warn(at, `The history of the room "${id}" is not exported.`);
+    }
     return visible
-      .filter((room) => !room.isInbox && room.definition.createdBy !== undefined)
-      .map((room) => ({ id: room.id, ...settingsOf(definitionOf(room).record) }))
+      .map(({ id, record, createdBy = "" }) => ({ id, ...settingsOf(record), createdBy }))
       .sort((one, other) => (one.id < other.id ? -1 : 1));
   },
 
-  async importer({ rooms: directory, tenantId, membership, catalogue }) {
+  async importer({ rooms: directory, tenantId, membership, catalogue, authorOf }) {
     // Loaded on demand, because they need the compiler of schemas.
     const { RoomChanges } = await import("../../rooms/room-changes.ts");
     const { settingsProblems } = await import("../../rooms/check-settings.ts");
@@ -34,7 +41,7 @@ export const rooms: ArchivePart<"rooms"> = {
       const { agents = [] } = room;
       for (const { agentType } of agents) catalogue.check(agentType);
       if (agents.length > 0) warn(`The agents of the room "${room.id}" now act for you.`);
-      return () => withGatewayErrors(() => new RoomChanges(tenant, membership, catalogue).create(room, randomUUID()));
+      return () => withGatewayErrors(() => new RoomChanges(tenant, membership, catalogue).import(room, authorOf(room.createdBy)));
     };
   },
 };

@@ -16,6 +16,13 @@ export interface LocalContent {
   readonly path: string;
 }
 
+/** The store is reachable, but lacks an object. Another attempt would fail, too. */
+export class MissingObjectError extends GatewayError {
+  constructor() {
+    super("OBJECTS_UNAVAILABLE", "The content of the file is missing in the store. Contact the operator of the gateway.");
+  }
+}
+
 export interface ObjectsOptions {
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
@@ -177,7 +184,7 @@ export class Objects {
 
   #missing(tenantId: string, hash: string): GatewayError {
     this.#options.warn(tenantId, "", "object is missing", new Error(`There is no object with the hash ${hash}.`));
-    return new GatewayError("OBJECTS_UNAVAILABLE", "The content of the file is missing in the store. Contact the operator of the gateway.");
+    return new MissingObjectError();
   }
 
   /** Returns the store for new objects. Loads the SDK of S3 only when it is needed. */

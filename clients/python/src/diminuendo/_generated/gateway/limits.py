@@ -232,7 +232,7 @@ MEMBER_LIMITS: Final = 1000
 """Maximum number of members with spending limits of their own. In members."""
 
 ARCHIVE_ENTRIES: Final = 500000
-"""Maximum number of entries in an exported or imported archive. In entries."""
+"""Maximum number of entries in an exported or imported archive, and of the folders that an import creates. In entries."""
 
 ARCHIVE_ENTRY_BYTES: Final = 4000000000
 """Maximum size of an entry of an archive before compression. In bytes."""
@@ -248,6 +248,12 @@ ARCHIVE_ITEMS: Final = 100000
 
 ARCHIVE_JSON_BYTES: Final = 67108864
 """Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes."""
+
+ARCHIVE_JSON_VALUES: Final = 4000000
+"""Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. In values."""
+
+KEPT_EXPORTS: Final = 3
+"""Maximum number of archives that are kept for a member. A further export removes the oldest one. In archives."""
 
 EXPORT_TIME: Final = 604800000
 """Time for which the archive of an export is kept. In ms."""

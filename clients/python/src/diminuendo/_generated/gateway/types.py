@@ -2895,7 +2895,7 @@ class Export(TypedDict):
     file: NotRequired[UploadedFile]
     """The archive: an uploaded file that only the caller can read. Present when the state is `done`."""
     expiresAt: NotRequired[Instant]
-    """Time at which the archive is deleted."""
+    """Time at which the archive is deleted, or was deleted because the caller has `keptExports` newer ones."""
     report: NotRequired[TransferReport]
     """Present when the state is `done`."""
 
