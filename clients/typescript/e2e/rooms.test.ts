@@ -52,7 +52,7 @@ test("connections that break at every point of a burst lose and repeat nothing, 
   await sender.trigger("wanted", "end");
   await expect.poll(() => received.at(-1)).toBe("end");
   expect(received).toEqual([...numbers(30), "end"]);
-  expect(resumes).toBeGreaterThan(1);
+  await expect.poll(() => resumes).toBeGreaterThan(1);
 });
 
 test("a room continues after the gateway was killed, and from a cursor in another client", async () => {
