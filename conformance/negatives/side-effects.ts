@@ -12,6 +12,9 @@ const GIVEN_BY_THE_SERVER = /\/cursor$/;
 const KNOWN_ONLY =
   /\/customRole$|\/timeZone$|\/cron$|\/automations .*(\/types\/-|\/steps|\/steps\/-.*\/after)$|\/allowedAddresses\/-$|\/invitations .*\/role$|\/sign-in-providers\/\{name\} \/body/;
 
+/** Events and agents of a room: their names are unique, and agents refer to the events. */
+const RELATED = /\/rooms(\/\{roomId\})? \/body\/(events|events\/-\/name|agents|agents\/-\/(events\/-|answerEvent))$/;
+
 /** Endpoints that change the cluster or its leader, and must not be called on one in use. */
 const MEMBERSHIP = /cluster\/(join|transfer)$/;
 
@@ -20,6 +23,7 @@ const LIFETIMES = /\/(expiresAt|ttlMs)$/;
 
 /** Returns true if a value at the limit of a field is always accepted and safe to send. */
 export function isLimitKnown(target: string, field: string): boolean {
+  if (RELATED.test(`${target} ${field}`)) return false;
   return !GIVEN_BY_THE_SERVER.test(field) && !KNOWN_ONLY.test(`${target} ${field}`) && !MEMBERSHIP.test(target) && !LIFETIMES.test(field);
 }
 

@@ -150,6 +150,8 @@ export const LIMITS = {
   triggersPerWindow: 600,
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms. */
   roomRetention: 120000,
+  /** Maximum size of the events that a room keeps beyond `roomRetention`. The oldest ones are removed first, whatever `history` says. In bytes. */
+  roomHistoryBytes: 67108864,
   /** Time for which people stay in a room after their last connection was lost. In ms. */
   roomAbsence: 10000,
   /** Maximum number of people in a room whose IDs are sent to its clients. In people. */

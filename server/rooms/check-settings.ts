@@ -4,18 +4,23 @@ import { RoomError } from "../../rooms/src/core/room-error.ts";
 import { jsonSchema } from "../../rooms/src/json-schema.ts";
 import { eventsOf, type RoomSettings } from "./room-resource.ts";
 
-/** Returns the violations of rules that the schema of a room's settings does not express. Pure. */
-export function settingsProblems(settings: RoomSettings): ErrorDetail[] {
-  return [...eventProblems(settings), ...agentProblems(settings)];
+/**
+ * Returns the violations of rules that the schema of a room's settings does not express. Pure.
+ *
+ * @param before valid earlier settings, whose schemas need not be compiled again
+ */
+export function settingsProblems(settings: RoomSettings, before?: RoomSettings): ErrorDetail[] {
+  return [...eventProblems(settings, before), ...agentProblems(settings)];
 }
 
-function* eventProblems(settings: RoomSettings): Generator<ErrorDetail> {
+function* eventProblems(settings: RoomSettings, before: RoomSettings | undefined): Generator<ErrorDetail> {
+  const valid = new Set(before?.events?.map(({ schema }) => JSON.stringify(schema)));
   const names = new Set<string>();
   for (const [index, { name, schema }] of eventsOf(settings).entries()) {
     if (names.has(name)) yield { path: `/events/${index}/name`, message: "must be unique in the room" };
     names.add(name);
     try {
-      if (schema !== undefined) jsonSchema(schema);
+      if (schema !== undefined && !valid.has(JSON.stringify(schema))) jsonSchema(schema);
     } catch (error) {
       if (!(error instanceof RoomError)) throw error;
       yield { path: `/events/${index}/schema`, message: error.message.replace(/^The schema |\.$/g, "") };

@@ -121,7 +121,7 @@ export class RoomChanges {
   /** Returns a record with new settings. @throws GatewayError INVALID_MESSAGE, FORBIDDEN, AGENT_NOT_FOUND */
   #checked(before: RoomRecord, fields: RoomSettings): RoomRecord {
     const settings = settingsOf(fields);
-    const details = settingsProblems(settings);
+    const details = settingsProblems(settings, before);
     if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
     const { incarnation, createdBy, createdAt, agentsSetBy } = before;
     const record = { ...settings, ...omitUndefined({ incarnation, createdBy, createdAt, agentsSetBy }) };

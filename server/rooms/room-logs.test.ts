@@ -12,8 +12,10 @@ import { readRows } from "../testing/disk-state.ts";
 import { SseClient } from "../testing/sse-client.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { BOB, CAROL, joinRoom, OWNER, roomEvents, startRoomsGateway, trigger } from "./testing/rooms-gateway.ts";
+import { openSocket } from "./testing/socket-io-client.ts";
 
 const DAY = 24 * 60 * 60_000;
+const STORED_BYTES = "SELECT sum(octet_length(json)) AS bytes FROM events";
 const stored = (limit: number) => ({ enabled: true, limit });
 const predefinedRooms: RoomsFile = {
   chat: { name: "Chat", events: [{ name: "message", history: stored(2) }, { name: "typing" }, { name: "*", history: stored(1) }] },
@@ -118,4 +120,28 @@ test("clients that do not read are cut off without delaying others, and catch up
   const again = await gateway.connect(CAROL);
   await joinRoom(again, "open", { afterSeq: before.at(-1)?.seq ?? 0, epoch });
   expect([...before, ...(await roomEvents(again))].map(({ seq }) => seq)).toEqual(Array.from({ length: count }, (_, index) => index + 1));
+});
+
+test("a room stores a limited size, and every stored event can be read by its name", async () => {
+  const rooms = { large: { name: "Large", events: [{ name: "part", history: stored(5000) }] } };
+  const first = await startRoomsGateway({ predefinedRooms: rooms, now: () => Date.now() - DAY });
+  const data = "a".repeat(65_000);
+  const count = 2 * Math.ceil(LIMITS.roomHistoryBytes / data.length / 2);
+  const sending = [BOB, CAROL].map(async (token) => {
+    const client = await first.connect(token);
+    await joinRoom(client, "large", { events: [] });
+    for (let sent = 0; sent < count / 2; sent++) await trigger(client, "large", "part", data);
+  });
+  await Promise.all(sending);
+  await first.close();
+  const second = await startRoomsGateway({ predefinedRooms: rooms, dataDir: first.dataDir });
+  const oldest = async () => (await second.page(BOB, "large", "?limit=1")).items[0]?.seq;
+  await expect.poll(oldest).toBeGreaterThan(1);
+  const [{ bytes = 0 } = {}] = readRows<{ bytes: number }>(new Layout(first.dataDir).rooms("acme"), STORED_BYTES);
+  expect(LIMITS.roomHistoryBytes - bytes).toBeGreaterThanOrEqual(0);
+  expect(LIMITS.roomHistoryBytes - bytes).toBeLessThan(2 * data.length);
+  const socket = openSocket(second.url, { auth: { token: BOB } });
+  await socket.emitWithAck("dialogue:join", { roomId: "large" });
+  const { events } = await socket.emitWithAck("dialogue:getHistory", { roomId: "large", eventName: "part", start: 900, end: 902 });
+  expect(events).toMatchObject([{ seq: count - 900 }, { seq: count - 901 }]);
 });

@@ -33,6 +33,15 @@ export interface StoredLog {
   readonly orphanedAt: number | null;
 }
 
+/** Events of a log that retention may remove. */
+interface OldEvents {
+  readonly logId: string;
+  /** Unix milliseconds. */
+  readonly before: number;
+  /** Events up to this one exceed the size that the room may store. */
+  readonly excessSeq: number;
+}
+
 const LOG = "(SELECT number FROM logs WHERE id = ?)";
 
 /** Logs of the rooms of a tenant. Events are committed to the journal of the storage, and applied to the tenant's `rooms.db`. */
@@ -77,13 +86,19 @@ export class RoomLogs implements RoomStorage {
   async prune({ logId, before, limits, otherwise }: Pruning): Promise<RemovedEvents> {
     await this.#apply();
     const others = { condition: "name NOT IN (SELECT value FROM json_each(?))", value: JSON.stringify(Object.keys(limits)) };
+    const removals = (old: OldEvents) => [
+      ...Object.entries(limits).flatMap(([name, limit]) => removal(old, name, { condition: "name = ?", value: name }, limit)),
+      ...removal(old, ANY_EVENT, others, otherwise),
+    ];
     const examined = `UPDATE logs SET pruned_seq = coalesce(
       (SELECT min(seq) - 1 FROM events WHERE log = number AND seq > pruned_seq AND ts >= ?), last_seq) WHERE id = ?`;
     await this.#storage.transact(this.#database, [
       { sql: examined, params: [before, logId] },
-      ...Object.entries(limits).flatMap(([name, limit]) => removal(logId, name, { condition: "name = ?", value: name }, limit, before)),
-      ...removal(logId, ANY_EVENT, others, otherwise, before),
+      ...removals({ logId, before, excessSeq: 0 }),
     ]);
+    // Measured only now, so that events without history do not displace stored ones.
+    const excessSeq = await this.#excessSeq(logId, before);
+    if (excessSeq > 0) await this.#storage.transact(this.#database, removals({ logId, before, excessSeq }));
     const sql = `SELECT name, seq FROM removed WHERE log = ${LOG}`;
     const removed = await this.#storage.query<{ name: string; seq: number }>(this.#database, sql, [logId]);
     return Object.fromEntries(removed.map(({ name, seq }) => [name, seq]));
@@ -115,6 +130,14 @@ export class RoomLogs implements RoomStorage {
     return this.#options.storage;
   }
 
+  /** Returns the newest of the events before a time that do not fit into `roomHistoryBytes`; 0 if all fit. */
+  async #excessSeq(logId: string, before: number): Promise<number> {
+    const sql = `SELECT max(seq) AS seq FROM (SELECT seq, sum(bytes) OVER (ORDER BY seq DESC) AS total
+      FROM (SELECT seq, octet_length(json) AS bytes FROM events WHERE log = ${LOG} AND ts < ?)) WHERE total > ?`;
+    const [row] = await this.#storage.query<{ seq: number | null }>(this.#database, sql, [logId, before, LIMITS.roomHistoryBytes]);
+    return row?.seq ?? 0;
+  }
+
   async #apply(): Promise<void> {
     await this.#storage.applyRoomEvents(this.#tenantId);
   }
@@ -124,11 +147,16 @@ export class RoomLogs implements RoomStorage {
   }
 }
 
-/** Returns the statements that remove the old events of a group beyond its newest `limit`, and record the newest of them. */
-function removal(logId: string, group: string, names: { condition: string; value: string }, limit: number, before: number): Statement[] {
+/**
+ * Returns the statements that remove the old events of a group, beyond its newest `limit` and up to `excessSeq`, and record the newest of
+ * them.
+ */
+function removal(old: OldEvents, group: string, names: { condition: string; value: string }, limit: number): Statement[] {
+  const { logId, before, excessSeq } = old;
   const ofGroup = `log = ${LOG} AND ${names.condition}`;
-  const where = `${ofGroup} AND ts < ? AND seq <= (SELECT seq FROM events WHERE ${ofGroup} ORDER BY seq DESC LIMIT 1 OFFSET ?)`;
-  const params = [logId, names.value, before, logId, names.value, limit];
+  const beyondLimit = `coalesce((SELECT seq FROM events WHERE ${ofGroup} ORDER BY seq DESC LIMIT 1 OFFSET ?), 0)`;
+  const where = `${ofGroup} AND ts < ? AND seq <= max(${beyondLimit}, ?)`;
+  const params = [logId, names.value, before, logId, names.value, limit, excessSeq];
   const record = `INSERT INTO removed SELECT log, ?, max(seq) FROM events WHERE ${where} GROUP BY log
     ON CONFLICT (log, name) DO UPDATE SET seq = max(seq, excluded.seq)`;
   return [

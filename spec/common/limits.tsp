@@ -218,6 +218,9 @@ enum Limit {
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. */
   @unit("ms") roomRetention: 120000,
 
+  /** Maximum size of the events that a room keeps beyond `roomRetention`. The oldest ones are removed first, whatever `history` says. */
+  @unit("bytes") roomHistoryBytes: 67108864,
+
   /** Time for which people stay in a room after their last connection was lost. */
   @unit("ms") roomAbsence: 10000,
 

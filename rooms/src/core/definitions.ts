@@ -104,5 +104,5 @@ function invalid(message: string): RoomError {
 }
 
 function isText(value: unknown, length: number): value is string {
-  return typeof value === "string" && value.length <= length;
+  return typeof value === "string" && value.length <= 2 * length && [...value].length <= length;
 }

@@ -210,6 +210,9 @@ TRIGGERS_PER_WINDOW: Final = 600
 ROOM_RETENTION: Final = 120000
 """Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms."""
 
+ROOM_HISTORY_BYTES: Final = 67108864
+"""Maximum size of the events that a room keeps beyond `roomRetention`. The oldest ones are removed first, whatever `history` says. In bytes."""
+
 ROOM_ABSENCE: Final = 10000
 """Time for which people stay in a room after their last connection was lost. In ms."""
 
