@@ -37,7 +37,7 @@ interface Server {
 /** Starts a server with a number of rooms. */
 type Start = (rooms: number) => Promise<Server>;
 
-const plain = await inTemporaryFolder(() => measure(embedded("plain"), 100));
+const plain = await inTemporaryFolder(() => measure(embedded("plain"), 50));
 const SERVERS = {
   "in memory": await inTemporaryFolder(() => measure(embedded("memory"), 2000)),
   "in a folder": await inTemporaryFolder((folder) => measure(embedded(folder), 2000)),
