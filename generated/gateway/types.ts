@@ -4938,7 +4938,7 @@ export type SearchQuery = string;
 /** Completions of a query. */
 export interface SearchSuggestions {
   /** Queries whose last word is completed, the most frequent first. Each of them has results. */
-  items: string[];
+  items: SearchQuery[];
   /** False while the index lacks some data. */
   complete: boolean;
 }

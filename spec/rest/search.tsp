@@ -132,7 +132,7 @@ model SearchPage {
 /** Completions of a query. */
 model SearchSuggestions {
   /** Queries whose last word is completed, the most frequent first. Each of them has results. */
-  items: string[];
+  items: SearchQuery[];
 
   /** False while the index lacks some data. */
   complete: boolean;

@@ -1,3 +1,4 @@
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { OpenDatabase } from "../../storage/database-pool.ts";
 import { parseQuery, SHORTEST_PREFIX } from "../text/query.ts";
 import { type Word, wordsOf } from "../text/words.ts";
@@ -31,8 +32,9 @@ export function suggest(index: OpenDatabase, { text, filter, limit }: QueryReque
   }
   return [...counts.values()]
     .sort((one, other) => other.count - one.count || one.spelling.length - other.spelling.length)
-    .slice(0, limit)
-    .map(({ spelling }) => text.slice(0, last.start) + spelling);
+    .map(({ spelling }) => text.slice(0, last.start) + spelling)
+    .filter((query) => query.length <= SCALARS.SearchQuery.maxLength)
+    .slice(0, limit);
 }
 
 /** Returns the words of a text that begin with a word, by their folded form. */

@@ -5110,7 +5110,7 @@ on, and any part of it from three. Words in double quotes match only as a whole 
 class SearchSuggestions(TypedDict):
     """Completions of a query."""
 
-    items: list[str]
+    items: list[SearchQuery]
     """Queries whose last word is completed, the most frequent first. Each of them has results."""
     complete: bool
     """False while the index lacks some data."""
