@@ -13,7 +13,7 @@ const KNOWN_ONLY =
   /\/customRole$|\/timeZone$|\/cron$|\/automations .*(\/types\/-|\/steps|\/steps\/-.*\/after)$|\/allowedAddresses\/-$|\/invitations .*\/role$|\/sign-in-providers\/\{name\} \/body/;
 
 /** Events and agents of a room: their names are unique, and agents refer to the events. */
-const RELATED = /\/rooms(\/\{roomId\})? \/body\/(events|events\/-\/name|agents|agents\/-\/(events\/-|answerEvent))$/;
+const RELATED = /\/rooms(\/\{roomId\})? \/(events|events\/-\/name|agents|agents\/-\/(events\/-|answerEvent))$/;
 
 /** Endpoints that change the cluster or its leader, and must not be called on one in use. */
 const MEMBERSHIP = /cluster\/(join|transfer)$/;
