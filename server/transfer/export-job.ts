@@ -5,7 +5,7 @@ import { StorageError } from "../../log/storage-error.ts";
 import { fromRow, type SessionRow } from "../sessions/session-record.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
-import { withArchiveThread } from "./archive/archive-thread.ts";
+import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { PARTS } from "./parts/all-parts.ts";
 import type { ExportContext } from "./parts/archive-part.ts";
 import { credentialNames, memberList } from "./parts/people.ts";
@@ -78,14 +78,22 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     throw new TransferError(`The tenant has ${listed.length} sessions. An archive can have ${limits.archiveItems}. Delete some first.`);
   }
   const exported: string[] = [];
-  for (let from = 0; from < listed.length; from += BATCH) {
-    progress((SESSIONS_DONE * from) / listed.length, `Exporting session ${from + 1} of ${listed.length}`);
+  const add = async (thread: ThreadCall<ArchiveExport>, from: number) => {
     const ids = listed.slice(from, from + BATCH).map(({ id }) => id);
     await Promise.all(ids.map((id) => storage.applyJournal({ sessionId: id }).catch(unlessCorrupt)));
     const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
-    const rows = await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)]);
-    exported.push(...(await call("addSessions", rows.map(fromRow))));
-  }
+    return thread("addSessions", (await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)])).map(fromRow));
+  };
+  /** A helper writes every second batch to a file of its own. The archive is the same as without it. */
+  const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {
+    if (helper !== null) await both(call("giveWay"), helper("giveWay"));
+    for (let from = 0; from < listed.length; from += helper === null ? BATCH : 2 * BATCH) {
+      progress((SESSIONS_DONE * from) / listed.length, `Exporting session ${from + 1} of ${listed.length}`);
+      exported.push(...(await both(add(call, from), helper === null ? Promise.resolve([]) : add(helper, from + BATCH))).flat());
+      if (helper !== null) await call("addPart", await helper("takePart"));
+    }
+  };
+  await (needsHelper(listed.length) ? withArchiveThread({ exportTo: join(context.folder, "part") }, context, addAll) : addAll(null));
   if (sessionId !== undefined && exported.length === 0) throw new TransferError("The session was deleted, or its database is damaged.");
   return exported;
 }

@@ -5,13 +5,14 @@ import { Layout } from "../storage/layout.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import type { Statement } from "../storage/requests.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
-import type { ArchiveImport, SessionBatch } from "./archive/archive-import.ts";
-import { withArchiveThread } from "./archive/archive-thread.ts";
+import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
+import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { ImportedItems } from "./imported-items.ts";
 import { PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
 import { placeSessions, removeUnregistered } from "./session-placement.ts";
+import { Tally } from "./tally.ts";
 import { requireImporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
@@ -35,14 +36,15 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
   const request = {
     ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folder },
     ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
+    next: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
   };
   progress(0, "Reading the file");
   const report = await uploads.withLocalFile(tenantId, file, (path) =>
     withArchiveThread<ArchiveImport, ImportReport>({ ...request, path }, run, async (call) => {
-      await call("open");
+      const shared = needsHelper(await call("open")) ? { ...request, path } : null;
       const authorOf = (userId: string) => (keepsAuthors ? userId : by.userId);
       const context: ImportContext = { ...run, ...input, call, authorOf, sessions: new Map(), projects: new Set(), knownEntries: [] };
-      const sessionIds = await importSessions(context, items).catch(async (error: unknown) => {
+      const sessionIds = await importSessions(context, items, shared).catch(async (error: unknown) => {
         await removeUnregistered(storage, tenantId);
         throw error;
       });
@@ -60,11 +62,12 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
   return [...endTransfer({ direction: "import", id: job.id, origin: by.origin }, { report }, tally.findings.problems), items.forget()];
 }
 
-/** Returns the IDs of the first sessions that were imported. */
-async function importSessions(context: ImportContext, items: ImportedItems): Promise<string[]> {
+/** Returns the IDs of the first sessions that were imported. @param shared the request for a second thread; null for none */
+async function importSessions(context: ImportContext, items: ImportedItems, shared: ImportRequest | null): Promise<string[]> {
   const { call, tally, dryRun, by, folder, signal, progress } = context;
   const imported: string[] = [];
   const agentTypes = new Set<string>();
+  let reached = 0;
   const take = async ({ sessions, fraction }: SessionBatch) => {
     signal.throwIfAborted();
     const records = sessions.flatMap(({ record }) => record ?? []);
@@ -81,17 +84,28 @@ async function importSessions(context: ImportContext, items: ImportedItems): Pro
       const message = `This gateway has no agent "${record.agentType}". Its sessions can be read, and run turns once an operator adds it.`;
       tally.warn({ entry: originalId === null ? context.fileName : sessionEntries(originalId).session }, message);
     }
-    progress(SESSIONS_DONE * fraction, `${dryRun ? "Checked" : "Imported"} ${imported.length} sessions`);
+    reached = Math.max(reached, fraction);
+    progress(SESSIONS_DONE * reached, `${dryRun ? "Checked" : "Imported"} ${imported.length} sessions`);
   };
-  let batch = await call("nextSessions");
-  while (!batch.isLast) {
-    // The thread builds the next sessions meanwhile. Both have to end before an error is handled.
-    const [taken, next] = await Promise.allSettled([take(batch), call("nextSessions")]);
-    if (taken.status === "rejected") throw taken.reason;
-    if (next.status === "rejected") throw next.reason;
-    batch = next.value;
-  }
-  await take(batch);
+  const takeAll = async (thread: ThreadCall<ArchiveImport>) => {
+    let batch = await thread("nextSessions");
+    // The thread builds the next sessions meanwhile.
+    while (!batch.isLast) [, batch] = await both(take(batch), thread("nextSessions"));
+    await take(batch);
+  };
+  const help = async (request: ImportRequest) => {
+    const own = new Tally();
+    await withArchiveThread<ArchiveImport, void>(request, { ...context, tally: own }, async (helper) => {
+      await helper("giveWay");
+      await helper("open");
+      // The first thread has reported the problems of the archive as a whole.
+      own.take();
+      await takeAll(helper);
+    });
+    tally.add(own.take());
+  };
+  if (shared === null) await takeAll(call);
+  else await call("giveWay").then(() => both(takeAll(call), help(shared)));
   return dryRun ? [] : imported.slice(0, LISTED_SESSIONS);
 }
 

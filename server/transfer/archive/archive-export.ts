@@ -8,10 +8,12 @@ import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { hasMoreValues } from "./json-values.ts";
 import { exportSession } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
-import { ZipWriter } from "./zip-writer.ts";
+import { giveWay } from "./thread-priority.ts";
+import { type ZipPart, ZipWriter } from "./zip-writer.ts";
 
 /** Writes the archive of an export. All methods throw TransferError if it exceeds a limit. */
 export class ArchiveExport {
+  readonly giveWay = giveWay;
   readonly #context: ThreadContext;
   readonly #zip: ZipWriter;
 
@@ -40,6 +42,14 @@ export class ArchiveExport {
       }
     }
     return added;
+  }
+
+  takePart(): ZipPart {
+    return this.#zip.takePart();
+  }
+
+  addPart(part: ZipPart): void {
+    this.#zip.addPart(part);
   }
 
   /** Adds a list, unless it is empty. */

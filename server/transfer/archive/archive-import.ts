@@ -15,6 +15,7 @@ import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
 import { archivedSessions } from "./session-import.ts";
 import type { ImportContext, ImportRules, ReadSession, SessionSource } from "./session-source.ts";
 import type { ThreadContext } from "./thread-context.ts";
+import { giveWay } from "./thread-priority.ts";
 import { ZipReader } from "./zip-reader.ts";
 
 /** The file of an import, and how it is imported. */
@@ -53,6 +54,7 @@ const [BATCH_SESSIONS, BATCH_MS] = [100, 200];
 
 /** Reads the file of an import: the archive of a gateway, or conversations of another product. */
 export class ArchiveImport {
+  readonly giveWay = giveWay;
   readonly #request: ImportRequest;
   readonly #context: ImportContext;
   #zip: ZipReader | null = null;
@@ -60,20 +62,22 @@ export class ArchiveImport {
   #conversations: ConversationImport | null = null;
   #source: SessionSource | null = null;
   #bytes = 0;
+  #sessions = 0;
 
   constructor(request: ImportRequest, context: ThreadContext) {
     this.#request = request;
     this.#context = { ...request, ...context, staging: new Layout(request.folder), ids: new SessionIds({ ...request, ...context }) };
   }
 
-  /** Recognizes the file. @throws TransferError if it cannot be imported at all */
-  async open(): Promise<void> {
+  /** Recognizes the file. Returns the number of sessions that threads can share. @throws TransferError if it cannot be imported at all */
+  async open(): Promise<number> {
     const { path, name, folder } = this.#request;
     if (isZip(path)) await this.#openZip();
     else this.#openConversations([{ name, size: statSync(path).size, read: () => readFilePieces(path) }]);
     if (!hasRoom(folder, this.#bytes)) {
       throw new TransferError(`The gateway has no room for the ${this.#bytes} bytes of the file. Ask its operator for more disk space.`);
     }
+    return this.#sessions;
   }
 
   /** Builds further sessions. @throws TransferError if the file turns out to contain no conversations */
@@ -173,7 +177,9 @@ export class ArchiveImport {
     this.#entries = await ListedEntries.open(zip, manifest, this.#context);
     const entries = this.#entries;
     this.#bytes = entries.all.reduce((sum, { name, size }) => sum + (entries.defectOf(name) === null ? size : 0), 0);
-    this.#source = archivedSessions(entries, this.#context);
+    const { count, source } = archivedSessions(entries, this.#context);
+    this.#sessions = count;
+    this.#source = source;
   }
 
   #openConversations(files: readonly JsonFile[]): void {

@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { ThreadClient } from "../../storage/thread-client.ts";
 import type { Findings, Tally } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -32,6 +33,20 @@ export interface ArchiveThreadOptions {
   /** Receives what the thread finds. */
   readonly tally: Tally;
   readonly signal: AbortSignal;
+}
+
+/** Number of sessions from which a second thread is worth its start. */
+const MANY_SESSIONS = 100;
+
+/** Whether an archive with a number of sessions gets a second thread. Both then give way to turns. */
+export function needsHelper(sessions: number): boolean {
+  return sessions >= MANY_SESSIONS && availableParallelism() > 1;
+}
+
+/** Waits until two pieces of work have ended, even if one fails, and returns their results. */
+export async function both<One, Other>(one: Promise<One>, other: Promise<Other>): Promise<[One, Other]> {
+  await Promise.allSettled([one, other]);
+  return [await one, await other];
 }
 
 /** Runs a function with a thread of its own, which does the compressing, hashing and parsing, so that turns are not delayed. */

@@ -16,11 +16,11 @@ export function* readPieces(file: number, size: number, start = 0): Generator<Bu
   }
 }
 
-/** Reads a file up to the size that it has when it is opened. */
-export function* readFilePieces(path: string): Generator<Buffer> {
+/** Reads a file up to a size, by default that which it has when it is opened. */
+export function* readFilePieces(path: string, size?: number): Generator<Buffer> {
   const file = openSync(path, "r");
   try {
-    yield* readPieces(file, fstatSync(file).size);
+    yield* readPieces(file, size ?? fstatSync(file).size);
   } finally {
     closeSync(file);
   }

@@ -21,21 +21,24 @@ import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } f
 const SESSION_FOLDER = /^sessions\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\//;
 const HASH = new RegExp(SCALARS.ContentHash.pattern);
 
-/** Reads the sessions of a gateway's archive. @throws TransferError if there are too many */
-export function archivedSessions(entries: ListedEntries, context: ImportContext): SessionSource {
+/** Counts the sessions of a gateway's archive, and reads those that no other thread takes. @throws TransferError if there are too many */
+export function archivedSessions(entries: ListedEntries, context: ImportContext): { count: number; source: SessionSource } {
   const bySession = Map.groupBy(entries.all, ({ name }) => SESSION_FOLDER.exec(name)?.[1] ?? "");
   bySession.delete("");
   const { archiveItems } = context.limits;
   if (bySession.size > archiveItems) throw new TransferError(`The archive has ${bySession.size} sessions. The maximum is ${archiveItems}.`);
   context.ids.lookUp([...bySession.keys()]);
-  return (async function* () {
-    let read = 0;
-    for (const [originalId, own] of bySession) {
-      const names = own.map(({ name }) => name);
-      entries.skip(names);
-      yield { session: await new SessionImport(originalId, entries, context).run(names), fraction: ++read / bySession.size };
+  const sessions = [...bySession].map(([originalId, own]) => ({ originalId, names: own.map(({ name }) => name) }));
+  for (const { names } of sessions) entries.skip(names);
+  async function* read(): SessionSource {
+    for (;;) {
+      const index = Atomics.add(context.next, 0, 1);
+      const taken = sessions[index];
+      if (taken === undefined) return;
+      yield { session: await new SessionImport(taken.originalId, entries, context).run(taken.names), fraction: index / sessions.length };
     }
-  })();
+  }
+  return { count: sessions.length, source: read() };
 }
 
 /** Builds the folder of one session. A bad description or log costs the session, a bad file only itself. */

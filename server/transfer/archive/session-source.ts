@@ -14,6 +14,8 @@ export interface ImportRules {
   readonly agentType: string;
   /** Time of the import, in Unix milliseconds. */
   readonly now: number;
+  /** Its only element is the index of the archive's next session. The threads of an import share it. */
+  readonly next: Int32Array;
 }
 
 /** Surroundings of the code that reads sessions from a file. */

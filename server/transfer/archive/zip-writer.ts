@@ -4,6 +4,7 @@ import { constants, crc32, deflateRawSync } from "node:zlib";
 import type { ArchiveEntry } from "../../../generated/gateway/types.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { ArchiveLimits } from "./archive-format.ts";
+import { readFilePieces } from "./file-pieces.ts";
 
 /** An entry, with what the central directory needs. */
 interface Written {
@@ -11,6 +12,13 @@ interface Written {
   readonly offset: number;
   readonly crc: number;
   readonly packedSize: number;
+}
+
+/** Entries in the file of another `ZipWriter`. */
+export interface ZipPart {
+  readonly path: string;
+  readonly written: readonly Written[];
+  readonly end: ZipMark;
 }
 
 /** Position to which a `ZipWriter` can return. */
@@ -40,6 +48,7 @@ const DIRECTORY_BATCH = 1000;
  * compression ratio within the limit of imports.
  */
 export class ZipWriter {
+  readonly #path: string;
   readonly #file: number;
   readonly #limits: ArchiveLimits;
   readonly #written: Written[] = [];
@@ -47,6 +56,7 @@ export class ZipWriter {
   #bytes = 0;
 
   constructor(path: string, limits: ArchiveLimits) {
+    this.#path = path;
     this.#file = openSync(path, "wx", 0o600);
     this.#limits = limits;
   }
@@ -65,8 +75,7 @@ export class ZipWriter {
    * @throws TransferError if the archive exceeds a limit
    */
   add(name: string, pieces: Iterable<Buffer>, isExecutable = false): void {
-    const { archiveEntries, archiveEntryBytes, archiveBytes } = this.#limits;
-    if (this.#written.length >= archiveEntries) throw tooLarge(`The archive would exceed the maximum of ${archiveEntries} entries.`);
+    const { archiveEntryBytes } = this.#limits;
     const offset = this.#offset;
     const start = offset + LOCAL_HEADER_BYTES + Buffer.byteLength(name);
     const digest = createHash("sha256");
@@ -74,9 +83,8 @@ export class ZipWriter {
     this.#offset = start;
     const write = (piece: Buffer, isLast: boolean) => {
       size += piece.length;
-      this.#bytes += piece.length;
       if (size > archiveEntryBytes) throw tooLarge(`${name} exceeds the maximum size of ${archiveEntryBytes} bytes.`);
-      if (this.#bytes > archiveBytes) throw tooLarge(`The archive would exceed the maximum size of ${archiveBytes} bytes.`);
+      this.#count(1, piece.length);
       digest.update(piece);
       if (piece.length > 0) crc = crc32(piece, crc);
       this.#append(this.#compressed(piece, isLast));
@@ -91,6 +99,21 @@ export class ZipWriter {
     const written = { entry, offset, crc, packedSize: this.#offset - start };
     this.#writeAt(offset, localHeader(written));
     this.#written.push(written);
+  }
+
+  /** Returns all entries for `addPart` of another writer, and begins anew. They are valid until the next entry is added. */
+  takePart(): ZipPart {
+    const part = { path: this.#path, written: [...this.#written], end: this.mark };
+    this.rollBack({ entries: 0, offset: 0, bytes: 0 });
+    return part;
+  }
+
+  /** Adds entries that another writer has compressed. @throws TransferError like `add` */
+  addPart({ path, written, end }: ZipPart): void {
+    this.#count(written.length, end.bytes);
+    const start = this.#offset;
+    for (const piece of readFilePieces(path, end.offset)) this.#append(piece);
+    for (const entry of written) this.#written.push({ ...entry, offset: start + entry.offset });
   }
 
   /** Removes everything that was added after a mark. */
@@ -112,6 +135,15 @@ export class ZipWriter {
 
   close(): void {
     closeSync(this.#file);
+  }
+
+  /** Counts further bytes, and checks that they and further entries fit. */
+  #count(entries: number, bytes: number): void {
+    const { archiveEntries, archiveBytes } = this.#limits;
+    this.#bytes += bytes;
+    if (this.#written.length + entries > archiveEntries)
+      throw tooLarge(`The archive would exceed the maximum of ${archiveEntries} entries.`);
+    if (this.#bytes > archiveBytes) throw tooLarge(`The archive would exceed the maximum size of ${archiveBytes} bytes.`);
   }
 
   /** Compresses a piece by itself. All but the last piece end at a byte boundary without ending the stream, so they can be joined. */
