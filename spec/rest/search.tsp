@@ -138,10 +138,8 @@ model SearchSuggestions {
   complete: boolean;
 }
 
-/** Query and filters of a search. */
-model SearchRequest {
-  @query q: SearchQuery;
-
+/** Filters of a search. */
+model SearchFilter {
   /** Kind of the results. */
   @query type?: SearchType;
 
@@ -176,7 +174,8 @@ interface Search {
   @expensive
   @permission(Permission.sessionRead)
   find(
-    ...SearchRequest,
+    @query q: SearchQuery,
+    ...SearchFilter,
     ...PageRequest,
 
     /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. */
@@ -188,7 +187,8 @@ interface Search {
   @route("/suggest")
   @permission(Permission.sessionRead)
   suggest(
-    ...SearchRequest,
+    @query q: SearchQuery,
+    ...SearchFilter,
 
     /** Maximum number of suggestions. */
     @query
