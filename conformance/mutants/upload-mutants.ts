@@ -25,7 +25,7 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
         ? { status: 204, headers: { "upload-offset": "3", "upload-expires": new Date().toUTCString() }, body: "" }
         : answer,
   })),
-  onHttp({ name: "signature-ignored", rule: "REST-UPLOAD-5", about: "Serves the last valid link in place of an altered one." }, () => {
+  onHttp({ name: "altered-link-served", rule: "REST-UPLOAD-5", about: "Serves the last valid link in place of an altered one." }, () => {
     let valid: string | undefined;
     return {
       request: (request) => (request.path.startsWith(LINKS) ? { ...request, path: valid ?? request.path } : request),
