@@ -18,12 +18,15 @@ const RELATED = /\/rooms(\/\{roomId\})? \/(events|events\/-\/name|agents|agents\
 /** Endpoints that change the cluster or its leader, and must not be called on one in use. */
 const MEMBERSHIP = /cluster\/(join|transfer)$/;
 
+/** Endpoints whose path has a signature, without which every request is rejected. */
+export const SIGNED = /\/links\//;
+
 /** Expiry times must lie in the future. */
 const LIFETIMES = /\/(expiresAt|ttlMs)$/;
 
 /** Returns true if a value at the limit of a field is always accepted and safe to send. */
 export function isLimitKnown(target: string, field: string): boolean {
-  if (RELATED.test(`${target} ${field}`)) return false;
+  if (RELATED.test(`${target} ${field}`) || SIGNED.test(target)) return false;
   return !GIVEN_BY_THE_SERVER.test(field) && !KNOWN_ONLY.test(`${target} ${field}`) && !MEMBERSHIP.test(target) && !LIFETIMES.test(field);
 }
 

@@ -672,6 +672,8 @@ export interface UploadsListInput {
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   cursor?: Cursor;
+  /** List those of all users, which requires `file:manage`. */
+  all: boolean;
 }
 
 export type UploadsListResult = { status: 200; body: ResumableUploadPage };
@@ -690,7 +692,7 @@ export interface UploadsCreateInput {
   /**
    * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
    * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-   * no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+   * no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`.
    */
   uploadMetadata?: string;
 }
@@ -2344,7 +2346,7 @@ export interface UploadsOperations<Call> {
   readonly list: (input: UploadsListInput, call: Call) => Promise<UploadsListResult>;
 
   /**
-   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
    * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
    */
   readonly create: (input: UploadsCreateInput, call: Call) => Promise<UploadsCreateResult>;
@@ -2358,7 +2360,7 @@ export interface UploadsOperations<Call> {
    */
   readonly append: (input: UploadsAppendInput, call: Call) => Promise<UploadsAppendResult>;
 
-  /** Discards an upload, and frees its quota. The file of a finished upload stays. */
+  /** Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays. */
   readonly delete: (input: UploadsDeleteInput, call: Call) => Promise<UploadsDeleteResult>;
 }
 

@@ -6077,7 +6077,7 @@ return errors === 0;
 }
 
 export const UploadsList_query = validate77;
-const schema136 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/UploadsList_query"};
+const schema136 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"all":{"description":"List those of all users, which requires `file:manage`.","type":"boolean","default":false}},"required":[],"$id":"spec://export/UploadsList_query"};
 
 function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/UploadsList_query" */;
@@ -6087,6 +6087,9 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.limit === undefined){
 data.limit = 50;
+}
+if(data.all === undefined){
+data.all = false;
 }
 let data0 = data.limit;
 const _errs1 = errors;
@@ -6181,6 +6184,32 @@ var valid0 = _errs5 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+let data2 = data.all;
+const _errs8 = errors;
+if(typeof data2 !== "boolean"){
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(data2 === "false" || data2 === 0 || data2 === null){
+coerced2 = false;
+}
+else if(data2 === "true" || data2 === 1){
+coerced2 = true;
+}
+else {
+validate77.errors = [{instancePath:instancePath+"/all",schemaPath:"#/properties/all/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["all"] = coerced2;
+}
+}
+}
+var valid0 = _errs8 === errors;
+}
 }
 }
 else {
@@ -6193,7 +6222,7 @@ return errors === 0;
 }
 
 export const UploadsCreate_header = validate78;
-const schema138 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255},"tus-resumable":{"description":"Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.","type":"string"},"upload-length":{"allOf":[{"x-numeral":"integer"},{"description":"Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.","$ref":"spec://protocol/#/$defs/Count"}]},"upload-metadata":{"description":"Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),\n`filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if\nno prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.","type":"string"}},"required":["upload-length"],"$id":"spec://export/UploadsCreate_header"};
+const schema138 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255},"tus-resumable":{"description":"Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.","type":"string"},"upload-length":{"allOf":[{"x-numeral":"integer"},{"description":"Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.","$ref":"spec://protocol/#/$defs/Count"}]},"upload-metadata":{"description":"Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),\n`filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if\nno prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`.","type":"string"}},"required":["upload-length"],"$id":"spec://export/UploadsCreate_header"};
 
 function validate78(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/UploadsCreate_header" */;

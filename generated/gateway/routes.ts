@@ -876,7 +876,7 @@ export const ROUTES: readonly RouteRow[] = [
     idempotent: false,
     takesFiles: false,
     takesBytes: false,
-    parameters: [{ name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }],
+    parameters: [{ name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "all", wireName: "all", in: "query" }],
     validators: { query: parameters.UploadsList_query },
     serializers: { 200: serializeResumableUploadPage },
     handle: (operations, input, call) => operations.uploads.list(input as handler.UploadsListInput, call),

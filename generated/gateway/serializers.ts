@@ -603,7 +603,7 @@ export function serializeResumableUploadPage(value: ResumableUploadPage): string
 }
 
 export function serializeResumableUpload(value: ResumableUpload): string {
-  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"size\":" + jsonNumber(value.size) + ",\"offset\":" + jsonNumber(value.offset) + ",\"createdAt\":\"" + value.createdAt + "\",\"expiresAt\":\"" + value.expiresAt + "\"";
+  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"size\":" + jsonNumber(value.size) + ",\"offset\":" + jsonNumber(value.offset) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"expiresAt\":\"" + value.expiresAt + "\"";
   if (value.fingerprint !== undefined) json += ",\"fingerprint\":" + JSON.stringify(value.fingerprint);
   return json + "}";
 }

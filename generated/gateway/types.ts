@@ -4392,13 +4392,15 @@ export interface ResumableUpload {
   offset: Count;
   /** The `fingerprint` of `Upload-Metadata`, by which a client recognizes its upload after a restart. */
   fingerprint?: string;
+  /** User who began the upload. */
+  createdBy: UserId;
   /** Time at which the upload began. */
   createdAt: Instant;
   /** Time at which the upload is discarded unless more data arrives. A finished file stays. */
   expiresAt: Instant;
 }
 
-/** A page of the caller's unfinished uploads, newest first. */
+/** A page of unfinished uploads, newest first. */
 export interface ResumableUploadPage {
   /** Items of this page. */
   items: ResumableUpload[];

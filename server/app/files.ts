@@ -27,15 +27,16 @@ export function createUploadedFiles(
   encryptionKeys: EncryptionKeys,
 ): UploadedFiles {
   uploads.quota.limitOf = fileQuotas(configStore, config.maxFileQuota);
-  const mayRead = async ({ tenantId, userId, keyId }: Signer) => {
+  const permissionsOf = async ({ tenantId, userId, keyId }: Signer) => {
     // Opening a tenant creates it, and its folder may have been removed.
-    if (!existsSync(storage.layout.registry(tenantId))) return false;
-    if (!(await members.current(tenantId, userId))?.may("file:read")) return false;
-    if (keyId === null) return true;
+    if (!existsSync(storage.layout.registry(tenantId))) return [];
+    const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
+    if (keyId === null) return own;
     const key = await apiKeys.read(tenantId, keyId);
-    return key?.permissions.includes("file:read") === true && (key.expiresAt === null || key.expiresAt > now());
+    if (key === null || (key.expiresAt !== null && key.expiresAt <= now())) return [];
+    return own.filter((permission) => key.permissions.includes(permission));
   };
-  const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, mayRead });
+  const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, permissionsOf });
   const resumable = new ResumableUploads(storage, uploads, now);
   const sweep = new FileSweep({ storage, uploads, resumable, gate, warn, now });
   gate.addPart({

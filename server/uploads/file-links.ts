@@ -1,12 +1,13 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import { PATHS } from "../../generated/gateway/paths.ts";
-import type { FileLink } from "../../generated/gateway/types.ts";
+import type { FileLink, Permission } from "../../generated/gateway/types.ts";
 import type { TenantGate } from "../platform/tenant-gate.ts";
 import type { Call } from "../request/call.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { SignedTokens } from "../security/signed-tokens.ts";
 import { eventEntry } from "../storage/journal-entry.ts";
 import { fileResponse } from "./file-response.ts";
+import { PRIVATE_NEEDS } from "./file-rows.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
 /** The caller who has signed a link. */
@@ -26,8 +27,8 @@ export interface FileLinksOptions {
   readonly uploads: Uploads;
   readonly tokens: SignedTokens<LinkClaims>;
   readonly gate: Pick<TenantGate, "check">;
-  /** Whether a signer still has the permission to read files. */
-  readonly mayRead: (signer: Signer) => Promise<boolean>;
+  /** Returns the current permissions of a signer; none if the member or the key is gone. */
+  readonly permissionsOf: (signer: Signer) => Promise<readonly Permission[]>;
 }
 
 /** Links by which anybody can download a file for a while. Each use is checked as a request of the signer would be. */
@@ -49,13 +50,14 @@ export class FileLinks implements rest.FileLinksOperations<Call> {
   }
 
   async content({ token, ...wanted }: rest.FileLinksContentInput, { http }: Call) {
-    const { tokens, uploads, gate, mayRead } = this.#options;
+    const { tokens, uploads, gate, permissionsOf } = this.#options;
     const link = await tokens.read(token);
     if (link === null) throw new GatewayError("FORBIDDEN", "The link is invalid or has expired. Ask for a new one.");
     const { tenantId, userId, fileId } = link;
     gate.check(tenantId);
-    if (!(await mayRead(link))) throw new GatewayError("FORBIDDEN", "The signer of the link may no longer read the file.");
-    const file = await uploads.find(tenantId, fileId, userId);
+    const permissions = await permissionsOf(link);
+    if (!permissions.includes("file:read")) throw new GatewayError("FORBIDDEN", "The signer of the link may no longer read the file.");
+    const file = await uploads.find(tenantId, fileId, permissions.includes(PRIVATE_NEEDS) ? userId : null);
     if (file === null) throw fileNotFound();
     return fileResponse(file, wanted, async (range) =>
       this.#whileActive(tenantId, await uploads.objects.open(tenantId, file.hash, { range, signal: http.closed })),

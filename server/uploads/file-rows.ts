@@ -39,6 +39,9 @@ export function isVisibleTo(userId: string | null): Condition {
   return ["(is_private = 0 OR created_by = ?)", userId];
 }
 
+/** Permission for reading one's own private files, in addition to `file:read`. They are archives with conversations. */
+export const PRIVATE_NEEDS = "session:read";
+
 /** Combines conditions that all have to hold. */
 export function allOf(...conditions: readonly Condition[]): Condition {
   return [conditions.map(([sql]) => sql).join(" AND "), ...conditions.flatMap(([, ...params]) => params)];

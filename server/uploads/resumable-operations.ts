@@ -1,5 +1,6 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { ResumableUpload } from "../../generated/gateway/types.ts";
+import { requirePermission } from "../request/authorize.ts";
 import type { Call } from "../request/call.ts";
 import { newestFirst } from "./newest-first.ts";
 import type { ResumableUploads } from "./resumable-uploads.ts";
@@ -13,8 +14,9 @@ export class ResumableOperations implements rest.UploadsOperations<Call> {
     this.#uploads = uploads;
   }
 
-  async list(input: rest.UploadsListInput, call: Call) {
-    const { rows, nextCursor } = await newestFirst(input, (before, limit) => this.#uploads.list(call, before, limit));
+  async list({ all, ...page }: rest.UploadsListInput, call: Call) {
+    if (all) requirePermission(call.membership, "file:manage", "The list has the uploads of other users. ");
+    const { rows, nextCursor } = await newestFirst(page, (before, limit) => this.#uploads.list(call, all, before, limit));
     return { status: 200, body: { items: rows.map(({ upload }) => upload), nextCursor } } as const;
   }
 

@@ -55,7 +55,7 @@ test("a request that is wrong changes nothing, and only the user who began an up
   const late = await beginAppending(ada, id, 3, "d");
   late.sending.end("efg");
   expect(await late.status).toBe(413);
-  for (const other of [await member("max", "admin"), new FilesUser(gateway.url, "other~ada")]) {
+  for (const other of [await member("max", "member"), new FilesUser(gateway.url, "other~ada")]) {
     const tried = [await other.ask("GET", `/uploads/${id}`), await other.append(id, 3, "xyz"), await other.ask("DELETE", `/uploads/${id}`)];
     expect(tried.map(({ status }) => status)).toEqual([404, 404, 404]);
     expect((await other.ask("GET", "/uploads")).body).toEqual({ items: [], nextCursor: null });
@@ -84,12 +84,46 @@ test("the archive of an import is its uploader's alone, and expires", async () =
   const { ada, member, clock } = await startFilesGateway();
   const { id } = (await ada.begin(1, metadata({ purpose: "import" }))).body;
   await ada.append(id, 0, "a");
-  const max = await member("max", "admin");
+  const max = await member("max", "member");
   const session = await max.ask<{ id: string }>("POST", "/sessions", { agentType: "echo" });
   const turn = await max.ask("POST", `/sessions/${session.body.id}/turns`, { text: "Read it", attachments: [{ fileId: id }] });
   expect([await max.list(), (await max.content(id)).status, turn.status, (await ada.content(id)).status]).toEqual([[], 404, 404, 200]);
   clock.now += LIMITS.unusedUploadTime;
   expect([(await ada.content(id)).status, (await ada.usage()).usedBytes]).toEqual([404, 0]);
+});
+
+test("a key without session:read gets no private file of its user, also not by a link that it has signed before", async () => {
+  const { gateway, ada } = await startFilesGateway();
+  const { id } = (await ada.begin(1, metadata({ purpose: "import" }))).body;
+  await ada.append(id, 0, "a");
+  const key = (await ada.ask<{ id: string; key: string }>("POST", "/api-keys", { name: "CI", permissions: ["file:read", "session:read"] }))
+    .body;
+  const program = new FilesUser(gateway.url, key.key);
+  const { url } = await program.sign(id);
+  const reached = async () => [
+    (await program.list()).length,
+    (await program.content(id)).status,
+    (await fetch(url, { method: "HEAD" })).status,
+  ];
+  expect(await reached()).toEqual([1, 200, 200]);
+  await ada.ask("PATCH", `/api-keys/${key.id}`, { permissions: ["file:read"] });
+  expect(await reached()).toEqual([0, 404, 404]);
+});
+
+test("a manager frees the quota that others have taken, without reading their files, and an empty request renews nothing", async () => {
+  const { ada, member, clock } = await startFilesGateway();
+  const max = await member("max", "member");
+  const [archive, idle] = [(await max.begin(1, metadata({ purpose: "import" }))).body, (await max.begin(100)).body];
+  await max.append(archive.id, 0, "a");
+  clock.now += 60_000;
+  await max.append(idle.id, 0, "");
+  expect((await max.ask("GET", "/uploads?all=true")).status).toBe(403);
+  expect((await ada.ask("GET", "/uploads?all=true")).body).toEqual({ items: [{ ...idle, createdBy: "max" }], nextCursor: null });
+  expect([(await ada.append(idle.id, 0, "x")).status, (await ada.content(archive.id)).status]).toEqual([404, 404]);
+  expect(await ada.list()).toMatchObject([{ id: archive.id }]);
+  await ada.ask("DELETE", `/uploads/${idle.id}`);
+  await ada.ask("DELETE", `/files/${archive.id}?permanent=true`);
+  expect((await ada.usage()).usedBytes).toBe(0);
 });
 
 test("an upload survives a restart, and is discarded with its reservation a day after its last data", async () => {

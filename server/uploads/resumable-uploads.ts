@@ -94,9 +94,14 @@ export class ResumableUploads {
     return { upload: present(row, length), metadata: row.metadata };
   }
 
-  /** Returns the unfinished uploads of the caller, newest first. @param before `number` of the last upload of the previous page */
-  async list(call: Call, before: number, limit: number): Promise<{ number: number; upload: ResumableUpload }[]> {
-    const found = await this.#own(call, ["is_finished = 0 AND number < ?", before], limit);
+  /**
+   * Returns unfinished uploads, newest first.
+   *
+   * @param ofAll whether to return those of all users, and not only those of the caller
+   * @param before `number` of the last upload of the previous page
+   */
+  async list(call: Call, ofAll: boolean, before: number, limit: number): Promise<{ number: number; upload: ResumableUpload }[]> {
+    const found = await this.#own(call, ["is_finished = 0 AND number < ?", before], limit, ofAll);
     const lengthOf = (id: string) => this.#partial.lengthOf(this.#pathOf(call.membership.tenantId, id));
     return Promise.all(found.map(async (row) => ({ number: row.number, upload: present(row, await lengthOf(row.id)) })));
   }
@@ -110,14 +115,12 @@ export class ResumableUploads {
   append(call: Call, uploadId: string, offset: number, body: AsyncIterable<Uint8Array>): Promise<ResumableUpload> {
     const { tenantId } = call.membership;
     return this.#change(tenantId, uploadId, async (path, interrupted) => {
-      const found = await this.#find(call, uploadId);
+      const row = await this.#find(call, uploadId);
       const length = await this.#partial.lengthOf(path);
-      const current = present(found, length).offset;
+      const current = present(row, length).offset;
       if (offset !== current) throw new GatewayError("CONFLICT", `The upload is at offset ${current}, not ${offset}. Continue from there.`);
-      const row = { ...found, expires_at: this.#now() + LIMITS.resumableUploadTime };
-      await this.#uploads.transact(tenantId, [{ sql: "UPDATE uploads SET expires_at = ? WHERE id = ?", params: [row.expires_at, row.id] }]);
       const paused = () => new GatewayError("INVALID_MESSAGE", `The body must not pause for more than ${PAUSE_MS / 1000} s.`);
-      const bytes = withoutPauses(body, PAUSE_MS, paused, interrupted);
+      const bytes = this.#renewing(tenantId, row, withoutPauses(body, PAUSE_MS, paused, interrupted));
       if (row.is_finished || length === row.size) await discard(bytes, row.size - offset, row.size);
       else await this.#partial.append(path, bytes, row.size);
       const received = await this.#partial.lengthOf(path);
@@ -127,10 +130,10 @@ export class ResumableUploads {
     });
   }
 
-  /** Discards an upload of the caller. @throws GatewayError NOT_FOUND */
+  /** Discards an upload of the caller or, with `file:manage`, of anybody. @throws GatewayError NOT_FOUND */
   async delete(call: Call, uploadId: string): Promise<void> {
     const { tenantId } = call.membership;
-    const { id } = await this.#find(call, uploadId);
+    const { id } = await this.#find(call, uploadId, call.membership.may("file:manage"));
     await this.#change(tenantId, id, async (path) => {
       await this.#uploads.transact(tenantId, [{ sql: "DELETE FROM uploads WHERE id = ?", params: [id] }]);
       await this.#partial.remove(path);
@@ -147,6 +150,18 @@ export class ResumableUploads {
         const [row] = await this.#query(tenantId, ["id = ? AND is_finished = 0", id], 1);
         if (row === undefined) await this.#partial.remove(path);
       });
+    }
+  }
+
+  /** Passes bytes on, and renews the expiry of their upload, also in `row`, when the first ones arrive. */
+  async *#renewing(tenantId: string, row: UploadRow, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    const expiresAt = this.#now() + LIMITS.resumableUploadTime;
+    for await (const piece of bytes) {
+      if (row.expires_at < expiresAt) {
+        await this.#uploads.transact(tenantId, [{ sql: "UPDATE uploads SET expires_at = ? WHERE id = ?", params: [expiresAt, row.id] }]);
+        row.expires_at = expiresAt;
+      }
+      yield piece;
     }
   }
 
@@ -178,14 +193,15 @@ export class ResumableUploads {
     }
   }
 
-  async #find(call: Call, uploadId: string): Promise<UploadRow> {
-    const [row] = await this.#own(call, ["id = ?", uploadId.toLowerCase()], 1);
+  async #find(call: Call, uploadId: string, ofAll = false): Promise<UploadRow> {
+    const [row] = await this.#own(call, ["id = ?", uploadId.toLowerCase()], 1, ofAll);
     if (row === undefined) throw new GatewayError("NOT_FOUND", "Upload not found. It may have expired; begin a new one.");
     return row;
   }
 
-  #own({ membership: { tenantId, userId } }: Call, [condition, ...params]: Condition, limit: number) {
-    return this.#query(tenantId, [`created_by = ? AND expires_at > ? AND ${condition}`, userId, this.#now(), ...params], limit);
+  #own({ membership: { tenantId, userId } }: Call, [condition, ...params]: Condition, limit: number, ofAll: boolean) {
+    const sql = `(? OR created_by = ?) AND expires_at > ? AND ${condition}`;
+    return this.#query(tenantId, [sql, Number(ofAll), userId, this.#now(), ...params], limit);
   }
 
   #query(tenantId: string, [condition, ...params]: Condition, limit: number) {
@@ -208,10 +224,13 @@ async function discard(bytes: AsyncIterable<Uint8Array>, most: number, size: num
 }
 
 /** @param length number of bytes on the disk */
-function present({ id, name, size, fingerprint, created_at, expires_at, is_finished }: UploadRow, length: number): ResumableUpload {
+function present(
+  { id, name, size, fingerprint, created_by, created_at, expires_at, is_finished }: UploadRow,
+  length: number,
+): ResumableUpload {
   return {
     ...{ id, name, size, offset: is_finished ? size : Math.min(length, size - 1) },
     ...(fingerprint !== null && { fingerprint }),
-    ...{ createdAt: new Date(created_at).toISOString(), expiresAt: new Date(expires_at).toISOString() },
+    ...{ createdBy: created_by, createdAt: new Date(created_at).toISOString(), expiresAt: new Date(expires_at).toISOString() },
   };
 }

@@ -3,9 +3,10 @@ import type { UploadedFile } from "../../generated/gateway/types.ts";
 import { requirePermission } from "../request/authorize.ts";
 import type { Call } from "../request/call.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
+import type { Membership } from "../request/membership.ts";
 import type { FileLinks } from "./file-links.ts";
 import { fileResponse } from "./file-response.ts";
-import { allOf, type Condition, type FileRow, isVisibleTo, toUploadedFile, versionOf } from "./file-rows.ts";
+import { allOf, type Condition, type FileRow, isVisibleTo, PRIVATE_NEEDS, toUploadedFile, versionOf } from "./file-rows.ts";
 import { newestFirst } from "./newest-first.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
@@ -22,7 +23,7 @@ export class UploadsOperations implements rest.FilesOperations<Call> {
   async list({ deleted, ...page }: rest.FilesListInput, { membership }: Call) {
     const { tenantId, userId } = membership;
     const restorable: Condition = ["deleted_at IS NOT NULL AND (? OR created_by = ?)", membership.may("file:manage") ? 1 : 0, userId];
-    const which = allOf(deleted ? restorable : ["deleted_at IS NULL"], isVisibleTo(userId));
+    const which = allOf(deleted ? restorable : ["deleted_at IS NULL"], isListedFor(membership));
     const { rows, nextCursor } = await newestFirst(page, (before, limit) => this.#uploads.list(tenantId, before, limit, which));
     return { status: 200, body: { items: rows.map(({ file }) => file), nextCursor } } as const;
   }
@@ -67,18 +68,30 @@ export class UploadsOperations implements rest.FilesOperations<Call> {
     return { status: 200, body: await this.#links.sign(call, id, body.expiresInSeconds) } as const;
   }
 
-  async #find(fileId: string, { membership: { tenantId, userId } }: Call, mayBeDeleted = false): Promise<FileRow> {
-    const row = await this.#uploads.row(tenantId, fileId, userId);
-    if (row === null || (row.deleted_at !== null && !mayBeDeleted)) throw fileNotFound();
+  async #find(fileId: string, { membership }: Call): Promise<FileRow> {
+    const row = await this.#uploads.row(membership.tenantId, fileId, isVisibleTo(privateReader(membership)));
+    if (row?.deleted_at !== null) throw fileNotFound();
     return row;
   }
 
   /** Returns a file that the caller may delete and restore. */
-  async #findOwn(fileId: string, call: Call, mayBeDeleted: boolean): Promise<FileRow> {
-    const row = await this.#find(fileId, call, mayBeDeleted);
-    if (row.created_by !== call.membership.userId) requirePermission(call.membership, "file:manage", "The file belongs to another user. ");
+  async #findOwn(fileId: string, { membership }: Call, mayBeDeleted: boolean): Promise<FileRow> {
+    const row = await this.#uploads.row(membership.tenantId, fileId, isListedFor(membership));
+    if (row === null || (row.deleted_at !== null && !mayBeDeleted)) throw fileNotFound();
+    if (row.created_by !== membership.userId) requirePermission(membership, "file:manage", "The file belongs to another user. ");
     return row;
   }
+}
+
+/** Returns the user whose private files a caller can read; null if there is none. */
+function privateReader(membership: Membership): string | null {
+  return membership.may(PRIVATE_NEEDS) ? membership.userId : null;
+}
+
+/** Returns the condition for files that a caller can list. Managers can list and delete all that take quota, also those they cannot read. */
+function isListedFor(membership: Membership): Condition {
+  const [visible, ...params] = isVisibleTo(privateReader(membership));
+  return [membership.may("file:manage") ? `(${visible} OR is_counted = 1)` : visible, ...params];
 }
 
 function versioned(row: FileRow) {

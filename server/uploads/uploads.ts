@@ -116,16 +116,15 @@ export class Uploads {
     return stored;
   }
 
-  /** Returns a file; null if it does not exist or was deleted. @param userId hides the private files of others */
-  async find(tenantId: string, fileId: string, userId?: string): Promise<UploadedFile | null> {
-    const row = await this.row(tenantId, fileId, userId);
+  /** Returns a file; null if it does not exist or was deleted. @param userId hides the private files of others; null hides all */
+  async find(tenantId: string, fileId: string, userId?: string | null): Promise<UploadedFile | null> {
+    const row = await this.row(tenantId, fileId, userId === undefined ? undefined : rows.isVisibleTo(userId));
     return row?.deleted_at === null ? rows.toUploadedFile(row) : null;
   }
 
-  /** Returns the row of a file that exists or can be restored. @param userId hides the private files of others */
-  async row(tenantId: string, fileId: string, userId?: string): Promise<rows.FileRow | null> {
-    const visible = userId === undefined ? [] : [rows.isVisibleTo(userId)];
-    const [row = null] = await this.rows(tenantId, rows.allOf(hasId(fileId), rows.isPresent(this.#now()), ...visible), 1);
+  /** Returns the row of a file that exists or can be restored. @param which further condition */
+  async row(tenantId: string, fileId: string, which: rows.Condition = ["TRUE"]): Promise<rows.FileRow | null> {
+    const [row = null] = await this.rows(tenantId, rows.allOf(hasId(fileId), rows.isPresent(this.#now()), which), 1);
     return row;
   }
 

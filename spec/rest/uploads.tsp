@@ -24,6 +24,9 @@ model ResumableUpload {
   @maxLength(255)
   fingerprint?: string;
 
+  /** User who began the upload. */
+  createdBy: UserId;
+
   /** Time at which the upload began. */
   createdAt: Instant;
 
@@ -31,7 +34,7 @@ model ResumableUpload {
   expiresAt: Instant;
 }
 
-/** A page of the caller's unfinished uploads, newest first. */
+/** A page of unfinished uploads, newest first. */
 model ResumableUploadPage is Page<ResumableUpload>;
 
 /** Header of the tus protocol. */
@@ -55,10 +58,15 @@ interface Uploads {
   /** Lists the caller's unfinished uploads, newest first. */
   @get
   @permission(Permission.fileWrite)
-  list(...PageRequest): ResumableUploadPage | Problem;
+  list(
+    ...PageRequest,
+
+    /** List those of all users, which requires `file:manage`. */
+    @query all?: boolean = false,
+  ): ResumableUploadPage | Problem;
 
   /**
-   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
    * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
    */
   @post
@@ -74,7 +82,7 @@ interface Uploads {
     /**
      * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
      * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-     * no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+     * no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`.
      */
     @header("Upload-Metadata") uploadMetadata?: string,
   ): {
@@ -126,7 +134,7 @@ interface Uploads {
     ...UploadProgress;
   } | Problem;
 
-  /** Discards an upload, and frees its quota. The file of a finished upload stays. */
+  /** Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays. */
   @delete
   @route("/{uploadId}")
   @permission(Permission.fileWrite)

@@ -21,7 +21,9 @@ export async function list(line: CommandLine): Promise<ExitCode> {
   const rest = restClient(line);
   const deleted = line.has("deleted");
   if (deleted && line.has("unfinished")) throw new UsageError("Use either --deleted or --unfinished.");
-  const found = await (line.has("unfinished") ? all(rest.uploads.list(PAGE)) : all(rest.files.list({ ...PAGE, deleted })));
+  const found = await (line.has("unfinished")
+    ? all(rest.uploads.list({ ...PAGE, all: line.has("all") }))
+    : all(rest.files.list({ ...PAGE, deleted })));
   const rows = found.map((file) => [
     file.id,
     "offset" in file ? `${sizeText(file.offset)} of ${sizeText(file.size)}` : sizeText(file.size),
@@ -108,10 +110,11 @@ async function deleteFileOrUpload(rest: RestClient, id: string, permanent: boole
     await rest.files.delete({ fileId: id, permanent });
     return permanent ? "Removed the file permanently." : `Deleted the file. Restore it with: diminuendo uploads restore ${id}`;
   } catch (error) {
-    const isMissing = error instanceof RestError && error.code === "FILE_NOT_FOUND";
-    if (!isMissing || !(await all(rest.uploads.list(PAGE))).some((upload) => upload.id === id.toLowerCase())) throw error;
-    await rest.uploads.delete({ uploadId: id });
-    return "Discarded the unfinished upload.";
+    if (!(error instanceof RestError && error.code === "FILE_NOT_FOUND")) throw error;
+    await rest.uploads.delete({ uploadId: id }).catch((other: unknown) => {
+      throw other instanceof RestError && other.code === "NOT_FOUND" ? error : other;
+    });
+    return "Discarded the upload.";
   }
 }
 

@@ -12,6 +12,7 @@ export const UPLOADS_COMMANDS: readonly Command[] = [
     options: {
       deleted: { type: "boolean", about: "list the deleted files that you can restore" },
       unfinished: { type: "boolean", about: "list your unfinished uploads" },
+      all: { type: "boolean", about: "with --unfinished, those of all users" },
       ...COMMON,
     },
   },

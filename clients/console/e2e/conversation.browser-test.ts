@@ -112,8 +112,9 @@ test("a picture stays with its draft and its prompt, also when the turn is run a
   await page.reload();
   await picture.waitFor();
   expect(await picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
-  // Removing the file that was deleted already.
-  expect(complaints).toEqual([expect.stringContaining("404")]);
+  // Removing the file from the draft has freed its quota.
+  expect(await (await fetch(`${gateway.url}/api/v1/files/usage`)).json()).toMatchObject({ deletedBytes: 0, files: 1 });
+  expect(complaints).toEqual([]);
   await gateway.kill();
   await gateway.restart();
   await page.getByRole("button", { name: "Run it again" }).click();

@@ -20,6 +20,7 @@ export const uploadsText = {
   waiting: "Waiting",
   sent: (sent: number, size: number) => `${sizeText(sent)} of ${sizeText(size)}`,
   interrupted: "Unfinished. Upload the same file again to continue.",
+  begunBy: (user: string) => `Unfinished, begun by ${user}`,
   uploaded: (name: string) => `Uploaded ${name}`,
   progressOf: (name: string) => `Progress of ${name}`,
   retry: "Retry",

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { ResumableUpload } from "../../../typescript/src/index.ts";
 import { all, PAGE } from "../access/use-access.ts";
+import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
@@ -8,11 +9,14 @@ import { uploadsText as text } from "../texts/uploads.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { endTransfer, fileChanges, startTransfers, type Transfer, transfers } from "./transfers.ts";
 
-/** The uploads of this tab, and those that the person has left unfinished elsewhere. */
+/** The uploads of this tab, and unfinished ones from elsewhere that the person may cancel. */
 export function TransferList(): JSX.Element | null {
   const current = transfers.value;
   const changes = fileChanges.value;
-  const { value } = useLoaded(async () => ({ changes, uploads: await all(rest.uploads.list({ limit: PAGE })) }), [changes]);
+  const { value } = useLoaded(
+    async () => ({ changes, uploads: await all(rest.uploads.list({ limit: PAGE, all: may("file:manage") })) }),
+    [changes],
+  );
   const isHere = ({ name, size }: ResumableUpload) => current.some(({ file }) => file.name.normalize() === name && file.size === size);
   // An older list may have an upload that has ended since.
   const unfinished = value?.changes === changes ? value.uploads.filter((upload) => !isHere(upload)) : [];
@@ -22,12 +26,12 @@ export function TransferList(): JSX.Element | null {
       {current.map((transfer) => (
         <TransferRow key={transfer.id} transfer={transfer} />
       ))}
-      {unfinished.map(({ id, name, offset, size }) => (
+      {unfinished.map(({ id, name, offset, size, createdBy }) => (
         <div key={id} class="setting upload">
           <div>
             <span dir="auto">{name}</span>
             <p class="soft">
-              {text.sent(offset, size)} · {text.interrupted}
+              {text.sent(offset, size)} · {createdBy === identity.value?.userId ? text.interrupted : text.begunBy(createdBy)}
             </p>
           </div>
           <CancelButton name={name} onClick={() => attempt(rest.uploads.delete({ uploadId: id }).then(() => fileChanges.value++))} />

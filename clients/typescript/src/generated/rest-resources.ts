@@ -609,6 +609,8 @@ export interface UploadsListParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
+  /** List those of all users, which requires `file:manage`. */
+  readonly all?: boolean;
 }
 
 export interface UploadsCreateParams {
@@ -625,7 +627,7 @@ export interface UploadsCreateParams {
   /**
    * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
    * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-   * no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+   * no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`.
    */
   readonly uploadMetadata?: string;
 }
@@ -2247,11 +2249,11 @@ export class UploadsRest {
    * Requires `file:write`. `GET /api/v1/uploads`.
    */
   list(input: UploadsListParams = {}, options?: RequestOptions): RestPages<ResumableUploadPage, ResumableUpload> {
-    return this.#rest.pages<ResumableUploadPage, ResumableUpload>({"method":"GET","path":"/api/v1/uploads","body":"json","query":["limit","cursor"]}, input, options);
+    return this.#rest.pages<ResumableUploadPage, ResumableUpload>({"method":"GET","path":"/api/v1/uploads","body":"json","query":["limit","cursor","all"]}, input, options);
   }
 
   /**
-   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+   * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
    * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
    *
    * Requires `file:write`. `POST /api/v1/uploads`.
@@ -2280,7 +2282,7 @@ export class UploadsRest {
   }
 
   /**
-   * Discards an upload, and frees its quota. The file of a finished upload stays.
+   * Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
    *
    * Requires `file:write`. `DELETE /api/v1/uploads/{uploadId}`.
    */

@@ -2096,6 +2096,7 @@ class UploadsOperations:
         *,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
+        all: Optional[bool] = None,
     ) -> ResumableUploadPage:
         """Lists the caller's unfinished uploads, newest first.
 
@@ -2105,6 +2106,7 @@ class UploadsOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - all: List those of all users, which requires `file:manage`.
         """
         request = Request(
             "GET",
@@ -2114,6 +2116,7 @@ class UploadsOperations:
                 {
                     "limit": limit,
                     "cursor": cursor,
+                    "all": all,
                 },
             ),
         )
@@ -2125,6 +2128,7 @@ class UploadsOperations:
         self,
         *,
         limit: Optional[int] = None,
+        all: Optional[bool] = None,
     ) -> AsyncIterator[ResumableUpload]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -2134,6 +2138,7 @@ class UploadsOperations:
                 {},
                 {
                     "limit": limit,
+                    "all": all,
                 },
             ),
         )
@@ -2147,7 +2152,7 @@ class UploadsOperations:
         tus_resumable: Optional[str] = None,
         upload_metadata: Optional[str] = None,
     ) -> ResumableUpload:
-        """Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can see and continue
+        """Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
         it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
 
         `POST /api/v1/uploads`. Requires `file:write`.
@@ -2161,7 +2166,7 @@ class UploadsOperations:
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
           `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-          no prompt uses it. With `purpose` set to `import`, only the caller sees it, and it is removed after `unusedUploadTime`.
+          no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`.
         """
         request = Request(
             "POST",
@@ -2255,7 +2260,7 @@ class UploadsOperations:
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
     ) -> None:
-        """Discards an upload, and frees its quota. The file of a finished upload stays.
+        """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
 
         `DELETE /api/v1/uploads/{uploadId}`. Requires `file:write`.
 

@@ -4720,6 +4720,8 @@ class ResumableUpload(TypedDict):
     """Number of bytes that the gateway has. Equals `size` only when the file exists."""
     fingerprint: NotRequired[str]
     """The `fingerprint` of `Upload-Metadata`, by which a client recognizes its upload after a restart."""
+    createdBy: UserId
+    """User who began the upload."""
     createdAt: Instant
     """Time at which the upload began."""
     expiresAt: Instant
@@ -4727,7 +4729,7 @@ class ResumableUpload(TypedDict):
 
 
 class ResumableUploadPage(TypedDict):
-    """A page of the caller's unfinished uploads, newest first."""
+    """A page of unfinished uploads, newest first."""
 
     items: list[ResumableUpload]
     """Items of this page."""
