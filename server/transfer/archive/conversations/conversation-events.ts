@@ -1,7 +1,7 @@
-import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import { limitEvent, limitTurnText } from "../../sessions/state/limit-event.ts";
-import { NO_USAGE, SYSTEM_USER } from "../../sessions/state/session-state.ts";
-import { derivedId } from "../derived-id.ts";
+import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
+import { limitEvent, limitTurnText } from "../../../sessions/state/limit-event.ts";
+import { NO_USAGE, SYSTEM_USER } from "../../../sessions/state/session-state.ts";
+import { derivedId } from "../../derived-id.ts";
 import type { Message } from "./conversation.ts";
 
 /** Pieces of an answer that fit into an event, without splitting a character. */

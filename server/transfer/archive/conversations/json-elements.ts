@@ -1,5 +1,5 @@
-import { encodingOf } from "../../../text-files/decode-text.ts";
-import { TransferError } from "../transfer-error.ts";
+import { encodingOf } from "../../../../text-files/decode-text.ts";
+import { TransferError } from "../../transfer-error.ts";
 
 /** An element of a JSON array, or a line. It has a text, or the reason why it has none. */
 export type JsonElement = { text: string } | { defect: string };

@@ -1,5 +1,5 @@
-import { isRecord } from "../../foundation/is-record.ts";
-import { LAST_TIME } from "../archive/session-source.ts";
+import { isRecord } from "../../../foundation/is-record.ts";
+import { LAST_TIME } from "../session-source.ts";
 
 /** A conversation of another product. Times are in Unix milliseconds; null if the product gives none. */
 export interface Conversation {
