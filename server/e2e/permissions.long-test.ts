@@ -65,7 +65,9 @@ function parameterOf(schema: JsonSchema): string {
 
 /** Returns the code of an error. A handler may also reject what the table permits, for example an invitation of somebody else. */
 function codeOf({ code, message }: { code: string; message: string }): string {
-  return code === "FORBIDDEN" && !/does not include|API keys cannot|the gateway can do this/.test(message) ? "FORBIDDEN by its handler" : code;
+  return code === "FORBIDDEN" && !/does not include|API keys cannot|the gateway can do this/.test(message)
+    ? "FORBIDDEN by its handler"
+    : code;
 }
 
 const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
