@@ -13,5 +13,6 @@ export declare const ArchivedAutomation: Validator;
 export declare const ArchivedSetting: Validator;
 export declare const ArchivedRole: Validator;
 export declare const ArchivedRoom: Validator;
+export declare const RoomEvent: Validator;
 export declare const ArchivedMember: Validator;
 export declare const ArchivedCredential: Validator;

@@ -542,8 +542,10 @@ export interface Archive {
   settings?: ArchivedSetting[];
   /** Roles of the tenant's own. */
   roles?: ArchivedRole[];
-  /** Definitions of rooms, without their events. */
+  /** Definitions of rooms. */
   rooms?: ArchivedRoom[];
+  /** The lines of the entries `rooms/{id}.jsonl`: the stored events of a room, oldest first. */
+  roomEvents?: RoomEvent[];
   /** Members of the tenant. */
   members?: ArchivedMember[];
   /** Credentials, without their values. */

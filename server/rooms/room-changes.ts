@@ -42,13 +42,15 @@ export class RoomChanges {
     }
   }
 
-  /** Creates a room of an imported archive. The limit on the rate of new rooms does not apply. */
-  async import({ id, ...settings }: NewRoom, createdBy: string): Promise<void> {
-    const { rooms, tenantId } = this.#tenant;
+  /** Creates a room of an imported archive. The limit on the rate of new rooms does not apply. @param history JSON of its events */
+  async import({ id, ...settings }: NewRoom, createdBy: string, history: readonly string[]): Promise<void> {
+    const { rooms, logs, tenantId } = this.#tenant;
     requirePermission(this.#caller, "room:create");
     if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
     const record = this.#checked({ name: settings.name, incarnation: randomUUID(), createdBy }, settings);
-    await rooms.create(toDefinition(tenantId, id, record, 0), null);
+    const definition = toDefinition(tenantId, id, record, 0);
+    if (history.length > 0) await logs.create(definition.logId, id, history);
+    await rooms.create(definition, null);
   }
 
   update(id: string, patch: RoomPatch, ifMatch: string | undefined): Promise<RecordedDefinition> {

@@ -5,7 +5,8 @@ import { Log } from "../../log/log.ts";
 import type { LogBroadcaster } from "../../log/log-broadcaster.ts";
 import type { EventSource } from "../../log/replay.ts";
 import { textFrames } from "../../log/text-frame.ts";
-import { ANY_EVENT } from "../../rooms/src/core/definitions.ts";
+import { ANY_EVENT, definitionOf, type RoomDefinition, storedEvents } from "../../rooms/src/core/definitions.ts";
+import { headOf, seqOf } from "../../rooms/src/core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../rooms/src/core/storage.ts";
 import type { TenantGate } from "../platform/tenant-gate.ts";
 import type { DatabaseName } from "../storage/database-pool.ts";
@@ -43,6 +44,8 @@ interface OldEvents {
 }
 
 const LOG = "(SELECT number FROM logs WHERE id = ?)";
+/** Number of events that are copied at once. */
+const BATCH_EVENTS = 200;
 
 /** Logs of the rooms of a tenant. Events are committed to the journal of the storage, and applied to the tenant's `rooms.db`. */
 export class RoomLogs implements RoomStorage {
@@ -110,6 +113,42 @@ export class RoomLogs implements RoomStorage {
       this.#database,
       statements.map((sql) => ({ sql, params: [logId] })),
     );
+  }
+
+  /** Returns the JSON of the events that a room keeps as its history, oldest first. */
+  async stored(definition: RoomDefinition & { readonly logId: string }): Promise<string[]> {
+    const left = new Map(definition.events.map((event) => [event, storedEvents(event)]));
+    if (!left.values().some((limit) => limit > 0)) return [];
+    const page = { logId: definition.logId, afterSeq: 0, isNewestFirst: true, maxCount: BATCH_EVENTS, maxBytes: LIMITS.eventsPageBytes };
+    const found: string[] = [];
+    let bytes = 0;
+    for (let untilSeq = Number.MAX_SAFE_INTEGER; untilSeq > 0 && bytes < LIMITS.roomHistoryBytes; ) {
+      const { texts, stoppedAt } = await this.select({ ...page, untilSeq });
+      for (const json of texts) {
+        const event = definitionOf(definition, headOf(json).name);
+        const limit = event === undefined ? 0 : (left.get(event) ?? 0);
+        if (event === undefined || limit === 0) continue;
+        left.set(event, limit - 1);
+        bytes += Buffer.byteLength(json);
+        found.push(json);
+      }
+      untilSeq = (stoppedAt ?? 1) - 1;
+    }
+    return found.reverse();
+  }
+
+  /** Creates a log with events, before its room exists. If the room never does, a sweep removes the log. */
+  async create(logId: string, roomId: string, events: readonly string[]): Promise<void> {
+    await this.open(logId, roomId);
+    const sql = `INSERT INTO events (log, seq, name, ts, json) VALUES (${LOG}, ?, ?, ?, ?)`;
+    for (let from = 0; from < events.length; from += BATCH_EVENTS) {
+      const inserts = events.slice(from, from + BATCH_EVENTS).map((json) => {
+        const { name, ts } = headOf(json);
+        return { sql, params: [logId, seqOf(json), name, ts, json] };
+      });
+      const advance = { sql: "UPDATE logs SET last_seq = (SELECT max(seq) FROM events WHERE log = number) WHERE id = ?", params: [logId] };
+      await this.#storage.transact(this.#database, [...inserts, advance]);
+    }
   }
 
   /** Lists all logs. */

@@ -37,8 +37,9 @@ test("a tenant moves to another gateway with everything, where its export has th
     id: "lobby",
     name: "Lobby",
     visibility: "private",
-    events: [{ name: "message" }],
+    events: [{ name: "message", history: { enabled: true, limit: 10 } }],
   });
+  await new TransferClient(gateway, "acme~bob").call("POST", "rooms/lobby/events", { event: "message", data: { text: "Grüße" } });
   await ada.call("PUT", "credentials/MODEL_KEY", { value: "the-secret-value" });
   const triggers = [{ type: "schedule", cron: "0 3 1 1 *", timeZone: "UTC" }];
   await ada.call("POST", "automations", { name: "Yearly", projectId: project.id, prompt: "Report", triggers });
@@ -108,7 +109,8 @@ test("a tenant moves to another gateway with everything, where its export has th
   expect(await there.ada.call("GET", `sessions/${coding}`)).toEqual({ ...session, status: "inactive", lastSeq: lastSeq + 1 });
   const events = await ada.items<DurableEvent>(`sessions/${coding}/events`);
   expect((await there.ada.items(`sessions/${coding}/events`)).slice(0, -1)).toEqual(events);
-  for (const path of ["projects", "roles", "rooms"]) expect(await there.ada.items(path)).toEqual(await ada.items(path));
+  for (const path of ["projects", "roles", "rooms", "rooms/lobby/events"])
+    expect(await there.ada.items(path)).toEqual(await ada.items(path));
   expect(await there.ada.call("GET", `files/${fileId}`)).toEqual(await ada.call("GET", `files/${fileId}`));
   expect(await there.ada.call("GET", "rooms/lobby")).toMatchObject({ visibility: "private", createdBy: "bob" });
   expect(await there.ada.call("GET", "settings")).toEqual(await ada.call("GET", "settings"));
@@ -133,7 +135,8 @@ test("a tenant moves to another gateway with everything, where its export has th
   expect(changes.find(({ path }) => path === "before.txt")).toMatchObject({ iteration: 2, baseline: { hash: sha256("from the start") } });
   const journal = await there.ada.items<{ type: string }>("journal");
   expect(journal.filter(({ type }) => type === "session.imported")).toHaveLength(2);
-  expect(journal.filter(({ type }) => type === "turn.started")).toHaveLength(1);
+  const turnsStarted = async () => (await there.ada.items<{ type: string }>("journal")).filter(({ type }) => type === "turn.started");
+  await expect.poll(turnsStarted).toHaveLength(1);
 
   const repeated = await there.ada.import(first.archive);
   expect(Object.values(countsOf(repeated)).join()).toMatch(/^(\d existing,?){8}$/);

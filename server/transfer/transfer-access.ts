@@ -11,6 +11,7 @@ const FOR_TENANT: readonly Permission[] = [
   "project:read",
   "skill:read",
   "automation:read",
+  "room:read",
   "member:read",
   "credential:read",
 ];

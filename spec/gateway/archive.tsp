@@ -35,8 +35,11 @@ model Archive {
   /** Roles of the tenant's own. */
   roles?: ArchivedRole[];
 
-  /** Definitions of rooms, without their events. */
+  /** Definitions of rooms. */
   rooms?: ArchivedRoom[];
+
+  /** The lines of the entries `rooms/{id}.jsonl`: the stored events of a room, oldest first. */
+  roomEvents?: RoomEvent[];
 
   /** Members of the tenant. */
   members?: ArchivedMember[];

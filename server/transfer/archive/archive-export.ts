@@ -3,7 +3,7 @@ import type { ArchiveManifest } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../log/storage-error.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
-import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, sessionEntries } from "./archive-format.ts";
+import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { hasMoreValues } from "./json-values.ts";
 import { exportSession } from "./session-export.ts";
@@ -56,14 +56,22 @@ export class ArchiveExport {
   addList(name: ListName, items: readonly unknown[]): void {
     const { archiveItems, archiveJsonBytes, archiveJsonValues } = this.#context.limits;
     const lines = items.map((item) => JSON.stringify(item));
-    const pieces = [...linePieces(lines)];
-    const bytes = pieces.reduce((sum, { length }) => sum + length, 0);
-    if (items.length > archiveItems || bytes > archiveJsonBytes || hasMoreValues(lines, archiveJsonValues)) {
+    if (!this.#fitsList(lines)) {
       throw new TransferError(
         `The list of ${name} exceeds the maximum of ${archiveItems} items, ${archiveJsonBytes} bytes or ${archiveJsonValues} values. Delete some.`,
       );
     }
-    if (items.length > 0) this.#add(listEntry(name), pieces);
+    if (items.length > 0) this.#add(listEntry(name), linePieces(lines));
+  }
+
+  /** Adds the events of a room, unless there are none. Leaves out the oldest ones if they exceed the limits of a list. */
+  addRoomEvents(roomId: string, lines: readonly string[]): void {
+    const entry = roomEventsEntry(roomId);
+    let kept = lines;
+    while (!this.#fitsList(kept)) kept = kept.slice(Math.ceil(kept.length / 10));
+    const omitted = lines.length - kept.length;
+    if (omitted > 0) this.#context.tally.warn({ entry }, `The history is too large. Its oldest ${omitted} events are not exported.`);
+    if (kept.length > 0) this.#add(entry, linePieces(kept));
   }
 
   /** Adds a file. Returns false if it is missing. */
@@ -86,6 +94,12 @@ export class ArchiveExport {
 
   close(): void {
     this.#zip.close();
+  }
+
+  #fitsList(lines: readonly string[]): boolean {
+    const { archiveItems, archiveJsonBytes, archiveJsonValues } = this.#context.limits;
+    const bytes = lines.reduce((sum, line) => sum + Buffer.byteLength(line) + 1, 0);
+    return lines.length <= archiveItems && bytes <= archiveJsonBytes && !hasMoreValues(lines, archiveJsonValues);
   }
 
   #add(name: string, pieces: Iterable<Buffer>, isExecutable = false): void {

@@ -9,7 +9,7 @@ export const MANIFEST = "manifest.json";
 const MAX_DEPTH = 100;
 
 /** Name of a list with one item per line. */
-export type ListName = Exclude<keyof Archive, "manifest" | "sessions" | "events">;
+export type ListName = Exclude<keyof Archive, "manifest" | "sessions" | "events" | "roomEvents">;
 /** An item of a list. */
 export type ItemOf<Name extends ListName> = NonNullable<Archive[Name]>[number];
 
@@ -22,6 +22,10 @@ const REPORTED: ReadonlySet<string> = new Set([listEntry("members"), listEntry("
 
 export function listEntry(name: ListName): string {
   return `${name}.jsonl`;
+}
+
+export function roomEventsEntry(roomId: string): string {
+  return `rooms/${roomId}.jsonl`;
 }
 
 /** Returns the names of the entries of a session. Those that end with a slash are folders. */

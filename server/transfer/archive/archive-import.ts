@@ -3,14 +3,16 @@ import * as validators from "../../../generated/gateway/archive-validators.js";
 import type { ImportFormat } from "../../../generated/gateway/types.ts";
 import type { Validator } from "../../../generated/runtime/validation.ts";
 import { Layout } from "../../storage/layout.ts";
+import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
-import { type ListName, listEntry, MANIFEST } from "./archive-format.ts";
+import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
 import { ConversationImport, type JsonFile } from "./conversations/conversation-import.ts";
 import { hasRoom } from "./disk-room.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
 import { hasMoreValues } from "./json-values.ts";
 import { ListedEntries } from "./listed-entries.ts";
+import { roomEventReader } from "./room-events.ts";
 import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
 import { archivedSessions } from "./session-import.ts";
 import type { ImportContext, ImportRules, ReadSession, SessionSource } from "./session-source.ts";
@@ -95,9 +97,24 @@ export class ArchiveImport {
   }
 
   /** Returns the valid items of a list, and reports the others. */
-  async list(name: ListName): Promise<{ item: unknown; position: number }[]> {
+  list(name: ListName): Promise<{ item: unknown; position: number }[]> {
+    return this.#items(
+      listEntry(name),
+      (text) => checkedJson(text, VALIDATORS[name]),
+      (...problem) => this.#context.tally.fail(name, ...problem),
+    );
+  }
+
+  /** Returns the valid events of a room as its log stores them, and reports the others. */
+  async roomEvents(roomId: string): Promise<string[]> {
+    const read = roomEventReader(roomId, this.#context);
+    const items = await this.#items(roomEventsEntry(roomId), read, (...problem) => this.#context.tally.error(...problem));
+    return items.map(({ item }) => item);
+  }
+
+  /** Reads an entry with one item per line. @param read throws TransferError for a bad line, which is passed to `reject` */
+  async #items<Item>(entry: string, read: (text: string | null) => Item, reject: (at: Location, message: string) => void) {
     const { tally, limits } = this.#context;
-    const entry = listEntry(name);
     const listed = this.#entries?.find(entry);
     if (this.#entries === null || listed === undefined) return [];
     this.#entries.skip([entry]);
@@ -118,9 +135,9 @@ export class ArchiveImport {
     }
     return lines.flatMap(([text, position]) => {
       try {
-        return [{ item: checkedJson(text, VALIDATORS[name]), position }];
+        return [{ item: read(text), position }];
       } catch (error) {
-        tally.fail(name, { entry, position }, messageOf(error));
+        reject({ entry, position }, messageOf(error));
         return [];
       }
     });

@@ -4,35 +4,33 @@ import { withGatewayErrors } from "../../rooms/room-errors.ts";
 import { settingsOf } from "../../rooms/room-record.ts";
 import { definitionOf } from "../../rooms/room-resource.ts";
 import { userOf } from "../../rooms/room-user.ts";
-import { listEntry } from "../archive/archive-format.ts";
+import { listEntry, roomEventsEntry } from "../archive/archive-format.ts";
 import type { ArchivePart } from "./archive-part.ts";
 
-/** Definitions of the rooms that members have created. Their events are not exported. */
+/** The rooms that members have created, with their history. */
 export const rooms: ArchivePart<"rooms"> = {
   name: "rooms",
   keyOf: ({ id }) => id,
 
-  async export({ rooms: directory, configStore, tenantId, membership, tally }) {
+  async export({ rooms: directory, configStore, tenantId, membership, tally, call }) {
     if (!(await configStore.mayHaveEntries())) return [];
-    const live = (await directory.of(tenantId)).rooms;
+    const { rooms: live, logs } = await directory.of(tenantId);
     const stored = live.list().filter((room) => !room.isInbox && room.definition.createdBy !== undefined);
     const visible = stored.filter((room) => live.sees(userOf(membership), room)).map(definitionOf);
+    visible.sort((one, other) => (one.id < other.id ? -1 : 1));
     const at = { entry: listEntry("rooms") };
     const hidden = stored.length - visible.length;
     if (hidden > 0) tally.warn(at, `Rooms that you may not see are not exported: ${hidden}. Seeing all of them requires room:manage.`);
-    for (const { id, record } of visible) {
-      if (record.events?.some(({ history }) => history?.enabled)) tally.warn(at, `The history of the room "${id}" is not exported.`);
-    }
-    return visible
-      .map(({ id, record, createdBy = "" }) => ({ id, ...settingsOf(record), createdBy }))
-      .sort((one, other) => (one.id < other.id ? -1 : 1));
+    for (const room of visible) await call("addRoomEvents", room.id, await logs.stored(room));
+    return visible.map(({ id, record, createdBy = "" }) => ({ id, ...settingsOf(record), createdBy }));
   },
 
-  async importer({ rooms: directory, tenantId, membership, catalogue, authorOf }) {
+  async importer({ rooms: directory, tenantId, membership, catalogue, authorOf, call, knownEntries }) {
     // Loaded on demand, because they need the compiler of schemas.
     const { RoomChanges } = await import("../../rooms/room-changes.ts");
     const { settingsProblems } = await import("../../rooms/check-settings.ts");
     return async (room, { warn }) => {
+      knownEntries.push(roomEventsEntry(room.id));
       requirePermission(membership, "room:create");
       const tenant = await directory.of(tenantId);
       if (tenant.rooms.get(room.id) !== undefined) return null;
@@ -41,7 +39,9 @@ export const rooms: ArchivePart<"rooms"> = {
       const { agents = [] } = room;
       for (const { agentType } of agents) catalogue.check(agentType);
       if (agents.length > 0) warn(`The agents of the room "${room.id}" now act for you.`);
-      return () => withGatewayErrors(() => new RoomChanges(tenant, membership, catalogue).import(room, authorOf(room.createdBy)));
+      const history = await call("roomEvents", room.id);
+      if (history.length > 0) requirePermission(membership, "room:write");
+      return () => withGatewayErrors(() => new RoomChanges(tenant, membership, catalogue).import(room, authorOf(room.createdBy), history));
     };
   },
 };
