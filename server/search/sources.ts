@@ -55,7 +55,7 @@ export class Sources {
     const row = await this.#options.uploads.row(tenantId, id);
     if (row === null || row.deleted_at !== null) return [];
     const file = toUploadedFile(row);
-    const audience = row.is_private === 1 ? ownerAudience(row.created_by) : "file:read";
+    const audience = row.is_private > 0 ? ownerAudience(row.created_by) : "file:read";
     const [time, text] = [Date.parse(file.createdAt), await this.#textOf(tenantId, file)];
     return [{ ...BLANK, type: "file", subject: `files/${id}`, time, audience, userId: row.created_by, title: file.name, text }];
   }

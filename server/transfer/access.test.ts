@@ -60,6 +60,20 @@ test("only those who may read everything export a tenant, and only they see the 
   expect(await ada.refusal("POST", "imports", { fileId: file?.id, agentType: "nobody" })).toBe("AGENT_NOT_FOUND");
 });
 
+test("an API key gets no archive of its user that contains more than the key may read", async () => {
+  const { gateway, ada } = await started();
+  const [tenant, sessions] = [await ada.export(), await ada.export({ what: "sessions" })];
+  const permissions = ["session:read", "session:create", "file:read"];
+  const { key } = await ada.call<{ key: string }>("POST", "api-keys", { name: "CI", permissions });
+  const program = new TransferClient(gateway, key);
+  expect(await program.download(sessions.file?.id ?? "")).toEqual(sessions.archive);
+  expect(await program.items("files")).toMatchObject([{ id: sessions.file?.id }]);
+  const fileId = tenant.file?.id;
+  expect(await program.refusal("GET", `files/${fileId}/content`)).toBe("FILE_NOT_FOUND");
+  expect(await program.refusal("POST", `files/${fileId}/sign`, {})).toBe("FILE_NOT_FOUND");
+  expect(await program.refusal("POST", "imports", { fileId })).toBe("FILE_NOT_FOUND");
+});
+
 test("a member has a limited number of open jobs, which can be cancelled, and which use the role at the time of their run", async () => {
   // Jobs are added for the real time, so they wait until this clock is set right.
   let behind = 3_600_000;

@@ -50,7 +50,8 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
     const result = { file, expiresAt: new Date(expiresAt).toISOString(), report: tally.report(written) };
     return endTransfer({ direction: "export", id: job.id, origin: by.origin }, result, tally.findings.problems);
   };
-  const file = { id: job.id, name, mimeType: "application/zip", createdBy: by.userId, expiresAt, isPrivate: true };
+  const privacy = what === "tenant" ? "tenant" : "sessions";
+  const file = { id: job.id, name, mimeType: "application/zip", createdBy: by.userId, expiresAt, privacy } as const;
   await removeOldArchives(input, run);
   await uploads.store(tenantId, by.origin, { path }, file, end);
   return [];

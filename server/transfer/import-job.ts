@@ -13,7 +13,7 @@ import { type ArchivePart, type ImportContext, isInCatalogue, readList } from ".
 import { suggestions } from "./parts/people.ts";
 import { placeSessions, removeUnregistered } from "./session-placement.ts";
 import { Tally } from "./tally.ts";
-import { requireImporting } from "./transfer-access.ts";
+import { importReader, requireImporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
 import { endTransfer, type ImportInput } from "./transfer-store.ts";
@@ -28,7 +28,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
   const { storage, uploads, tenantId, job, membership, folder, tally, progress, now } = run;
   const { by, fileId, agentType, copyExisting } = input;
   await removeUnregistered(storage, tenantId);
-  const file = await uploads.find(tenantId, fileId, by.userId);
+  const file = await uploads.find(tenantId, fileId, importReader(membership));
   if (file === null) throw new TransferError("The file was deleted. Upload it again.");
   requireImporting(membership, file);
   const items = await ImportedItems.read(run);

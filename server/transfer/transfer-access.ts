@@ -1,26 +1,22 @@
-import type { ExportExtent, Permission, UploadedFile } from "../../generated/gateway/types.ts";
+import type { ExportExtent, UploadedFile } from "../../generated/gateway/types.ts";
 import { requirePermission, requireRecentSignIn } from "../request/authorize.ts";
 import type { Call } from "../request/call.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { CredentialAccess, type Member, type Membership } from "../request/membership.ts";
+import { type FileReader, fileReader, TENANT_PARTS } from "../uploads/file-privacy.ts";
 import type { Requester } from "./transfer-store.ts";
-
-const FOR_TENANT: readonly Permission[] = [
-  "file:read",
-  "config:read",
-  "project:read",
-  "skill:read",
-  "automation:read",
-  "room:read",
-  "member:read",
-  "credential:read",
-];
 
 /** Checks that a caller may read everything that an export contains. @throws GatewayError FORBIDDEN */
 export function requireExporting(membership: Membership, what: ExportExtent): void {
   requirePermission(membership, "session:read");
   if (what !== "tenant") return;
-  for (const permission of FOR_TENANT) requirePermission(membership, permission, "The archive of a tenant contains all of its data. ");
+  for (const permission of TENANT_PARTS) requirePermission(membership, permission, "The archive of a tenant contains all of its data. ");
+}
+
+/** Describes the files that a caller can import. Their own upload needs no permission to read sessions. */
+export function importReader(membership: Membership): FileReader {
+  const reader = fileReader(membership);
+  return reader.upTo === "none" ? { ...reader, upTo: "sessions" } : reader;
 }
 
 /** Checks that a caller may import a file. @throws GatewayError FORBIDDEN */

@@ -10,7 +10,7 @@ import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { GatewayError, invalidField } from "../request/gateway-error.ts";
 import { paginate } from "../request/paging.ts";
 import type { EntryDraft } from "../storage/journal-entry.ts";
-import { requesterOf, requireExporting, requireImporting } from "./transfer-access.ts";
+import { importReader, requesterOf, requireExporting, requireImporting } from "./transfer-access.ts";
 import type { TransferServices } from "./transfer-services.ts";
 import { addTransfer, type Direction, type ExportInput, type ImportInput, TransferStore, toTransfer } from "./transfer-store.ts";
 
@@ -102,10 +102,10 @@ export class ImportsOperations extends TransfersOperations<Import> implements re
 
   async create({ body }: rest.ImportsCreateInput, call: Call) {
     const { uploads, catalogue } = this.options;
-    const { tenantId, userId } = call.membership;
+    const { tenantId } = call.membership;
     const { dryRun, copyExisting, agentType = catalogue.defaultType() } = body;
     if (body.agentType !== undefined) catalogue.check(agentType);
-    const file = await uploads.find(tenantId, body.fileId, userId);
+    const file = await uploads.find(tenantId, body.fileId, importReader(call.membership));
     if (file === null) throw new GatewayError("FILE_NOT_FOUND", "File not found. Upload it first.");
     requireImporting(call.membership, file);
     const data = { fileId: file.id, dryRun };

@@ -6,8 +6,8 @@ import type { Call } from "../request/call.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { SignedTokens } from "../security/signed-tokens.ts";
 import { eventEntry } from "../storage/journal-entry.ts";
+import { fileReader } from "./file-privacy.ts";
 import { fileResponse } from "./file-response.ts";
-import { PRIVATE_NEEDS } from "./file-rows.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
 /** The caller who has signed a link. */
@@ -57,7 +57,7 @@ export class FileLinks implements rest.FileLinksOperations<Call> {
     gate.check(tenantId);
     const permissions = await permissionsOf(link);
     if (!permissions.includes("file:read")) throw new GatewayError("FORBIDDEN", "The signer of the link may no longer read the file.");
-    const file = await uploads.find(tenantId, fileId, permissions.includes(PRIVATE_NEEDS) ? userId : null);
+    const file = await uploads.find(tenantId, fileId, fileReader({ userId, may: (permission) => permissions.includes(permission) }));
     if (file === null) throw fileNotFound();
     return fileResponse(file, wanted, async (range) =>
       this.#whileActive(tenantId, await uploads.objects.open(tenantId, file.hash, { range, signal: http.closed })),

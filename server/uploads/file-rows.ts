@@ -2,6 +2,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { UploadedFile } from "../../generated/gateway/types.ts";
 import { journalEntry, type Origin } from "../storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../storage/requests.ts";
+import { type FileReader, PRIVACY } from "./file-privacy.ts";
 
 /** A row of the table `files`. Times are Unix milliseconds. */
 export interface FileRow {
@@ -17,6 +18,7 @@ export interface FileRow {
   used_at: number | null;
   deleted_at: number | null;
   expires_at: number | null;
+  /** A value of `PRIVACY`. */
   is_private: number;
   is_counted: number;
 }
@@ -35,12 +37,9 @@ export function isPresent(now: number): Condition {
 }
 
 /** Returns the condition for files that a user sees. Without a user, all private files are hidden. */
-export function isVisibleTo(userId: string | null): Condition {
-  return ["(is_private = 0 OR created_by = ?)", userId];
+export function isVisibleTo(reader: FileReader | null): Condition {
+  return ["(is_private = 0 OR (created_by = ? AND is_private <= ?))", reader?.userId ?? null, PRIVACY[reader?.upTo ?? "none"]];
 }
-
-/** Permission for reading one's own private files, in addition to `file:read`. They are archives with conversations. */
-export const PRIVATE_NEEDS = "session:read";
 
 /** Combines conditions that all have to hold. */
 export function allOf(...conditions: readonly Condition[]): Condition {

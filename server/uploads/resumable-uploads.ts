@@ -169,7 +169,7 @@ export class ResumableUploads {
   async #finish({ membership: { tenantId }, origin }: Call, row: UploadRow, path: string, also: Statement[]): Promise<void> {
     const { id, name, mime_type, size, purpose, created_by: createdBy } = row;
     const facts = (await this.#partial.summaryOf(path, size)).facts(mime_type ?? undefined);
-    const forImport = purpose === "import" && { isPrivate: true, expiresAt: this.#now() + LIMITS.unusedUploadTime };
+    const forImport = purpose === "import" && { privacy: "sessions" as const, expiresAt: this.#now() + LIMITS.unusedUploadTime };
     const file: LocalFile = { id, name, createdBy, ...facts, ...forImport, path, isKept: purpose !== "prompt", quota: "reserved" };
     await this.#uploads.add(tenantId, origin, [file], () => also);
     await this.#partial.remove(path);

@@ -5,8 +5,9 @@ import type { Call } from "../request/call.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
 import type { Membership } from "../request/membership.ts";
 import type { FileLinks } from "./file-links.ts";
+import { fileReader } from "./file-privacy.ts";
 import { fileResponse } from "./file-response.ts";
-import { allOf, type Condition, type FileRow, isVisibleTo, PRIVATE_NEEDS, toUploadedFile, versionOf } from "./file-rows.ts";
+import { allOf, type Condition, type FileRow, isVisibleTo, toUploadedFile, versionOf } from "./file-rows.ts";
 import { newestFirst } from "./newest-first.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
@@ -69,7 +70,7 @@ export class UploadsOperations implements rest.FilesOperations<Call> {
   }
 
   async #find(fileId: string, { membership }: Call): Promise<FileRow> {
-    const row = await this.#uploads.row(membership.tenantId, fileId, isVisibleTo(privateReader(membership)));
+    const row = await this.#uploads.row(membership.tenantId, fileId, isVisibleTo(fileReader(membership)));
     if (row?.deleted_at !== null) throw fileNotFound();
     return row;
   }
@@ -83,14 +84,9 @@ export class UploadsOperations implements rest.FilesOperations<Call> {
   }
 }
 
-/** Returns the user whose private files a caller can read; null if there is none. */
-function privateReader(membership: Membership): string | null {
-  return membership.may(PRIVATE_NEEDS) ? membership.userId : null;
-}
-
 /** Returns the condition for files that a caller can list. Managers can list and delete all that take quota, also those they cannot read. */
 function isListedFor(membership: Membership): Condition {
-  const [visible, ...params] = isVisibleTo(privateReader(membership));
+  const [visible, ...params] = isVisibleTo(fileReader(membership));
   return [membership.may("file:manage") ? `(${visible} OR is_counted = 1)` : visible, ...params];
 }
 

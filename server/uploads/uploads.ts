@@ -10,6 +10,7 @@ import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { type ContentFacts, ContentSummary } from "./content-summary.ts";
 import { cleanFileName } from "./file-name.ts";
+import { type FileReader, PRIVACY, type Privacy } from "./file-privacy.ts";
 import * as rows from "./file-rows.ts";
 import type { ByteRange } from "./objects/object-store.ts";
 import { Objects, type ObjectsOptions } from "./objects/objects.ts";
@@ -27,8 +28,8 @@ export interface NewFile {
   readonly createdAt?: number;
   /** Time from which the file no longer exists. By default it stays until it is deleted. */
   readonly expiresAt?: number;
-  /** Whether only its creator sees the file. */
-  readonly isPrivate?: boolean;
+  /** Content because of which only its creator sees the file. Default: none. */
+  readonly privacy?: Privacy;
 }
 
 /** A new file whose content is in a local file. */
@@ -116,9 +117,9 @@ export class Uploads {
     return stored;
   }
 
-  /** Returns a file; null if it does not exist or was deleted. @param userId hides the private files of others; null hides all */
-  async find(tenantId: string, fileId: string, userId?: string | null): Promise<UploadedFile | null> {
-    const row = await this.row(tenantId, fileId, userId === undefined ? undefined : rows.isVisibleTo(userId));
+  /** Returns a file; null if it does not exist or was deleted. @param reader hides the private files that they may not read */
+  async find(tenantId: string, fileId: string, reader?: FileReader): Promise<UploadedFile | null> {
+    const row = await this.row(tenantId, fileId, reader && rows.isVisibleTo(reader));
     return row?.deleted_at === null ? rows.toUploadedFile(row) : null;
   }
 
@@ -239,7 +240,7 @@ function newRow(file: LocalFile, now: number): rows.NewFileRow {
     used_at: file.isKept ? createdAt : null,
     deleted_at: null,
     expires_at: expiresAt,
-    is_private: file.isPrivate ? 1 : 0,
+    is_private: PRIVACY[file.privacy ?? "none"],
     is_counted: file.quota === "exempt" ? 0 : 1,
   };
 }

@@ -2,6 +2,7 @@ import { stat } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedFile } from "../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../request/authorize.ts";
+import { fileReader } from "../../uploads/file-privacy.ts";
 import { MissingObjectError } from "../../uploads/objects/objects.ts";
 import { derivedId } from "../derived-id.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -37,7 +38,7 @@ export const files: ArchivePart<"files"> = {
       let id = canonicalId(given);
       // A deleted file keeps its ID for some days.
       while ((await uploads.rows(tenantId, ["id = ?", id], 1)).length > 0) {
-        if ((await uploads.find(tenantId, id, by.userId))?.hash === hash) return null;
+        if ((await uploads.find(tenantId, id, fileReader(membership)))?.hash === hash) return null;
         id = derivedId(id);
       }
       const path = await extract(entryOf(hash), { hash, maxBytes: LIMITS.uploadBytes });
