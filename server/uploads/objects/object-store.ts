@@ -1,3 +1,7 @@
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+
+const HASH = new RegExp(SCALARS.ContentHash.pattern);
+
 /** Positions of the first and last byte of a part. */
 export interface ByteRange {
   readonly first: number;
@@ -43,5 +47,5 @@ export interface ObjectStore {
 
 /** Whether a name is that of an object. */
 export function isHash(name: string): boolean {
-  return /^[0-9a-f]{64}$/.test(name);
+  return HASH.test(name);
 }
