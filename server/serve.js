@@ -1,4 +1,4 @@
-import { enableCompileCache } from "node:module";
+import { enableCompileCache, flushCompileCache } from "node:module";
 import { setImmediate as nextTurn } from "node:timers/promises";
 
 // Compiled code is kept from one start to the next; everything imported from here on profits.
@@ -22,3 +22,5 @@ for (const load of PARTS) {
 }
 const { main } = await import("./app/process.ts");
 await main(started);
+// Node.js saves compiled code only at exit, so the start after a crash would be the slowest.
+flushCompileCache();

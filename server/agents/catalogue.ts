@@ -6,7 +6,7 @@ import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
 import { endpointUrl } from "./ensemble/endpoint-url.ts";
 import { ModelClient } from "./ensemble/model-client.ts";
 import { textOf, userMessage } from "./ensemble/model-messages.ts";
-import { type FirstTurn, TITLE_TOKENS, titleQuestion } from "./ensemble/session-title.ts";
+import type { FirstTurn } from "./ensemble/session-title.ts";
 import type { Podium } from "./podium/podium.ts";
 import { secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
@@ -107,6 +107,8 @@ export class AgentCatalogue {
     const { api, model, apiKey } = entry;
     const key = apiKey === undefined ? null : ((await keyOf(apiKey)) ?? process.env[apiKey] ?? null);
     if (apiKey !== undefined && !key) return null;
+    // Loaded on demand, because it needs the library of the Agent Client Protocol.
+    const { TITLE_TOKENS, titleQuestion } = await import("./ensemble/session-title.ts");
     const { messages } = await this.#models.request(
       {
         endpoint: { api, url: endpointUrl(entry), model, key, silenceMs: LIMITS.agentSilence },

@@ -1,5 +1,3 @@
-import { flushCompileCache } from "node:module";
-
 // The gateway as tests start it: a stopped test run closes its standard input and leaves no gateway behind.
 process.stdin.once("end", end).once("error", end).resume();
 process.stdin.unref();
@@ -9,5 +7,3 @@ function end() {
 }
 
 await import("../serve.js");
-// Most tests kill the gateway, which then could not save compiled code for the next start.
-flushCompileCache();

@@ -19,7 +19,7 @@ export type MailInvitation = (invitation: MailedInvitation) => Promise<void>;
 
 /** Time for which the member who invites waits for the mail server, in ms. */
 const PATIENCE_MS = 15_000;
-const TIME = new Intl.DateTimeFormat("en-GB", { dateStyle: "long", timeStyle: "short", timeZone: "UTC" });
+const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
 
 /** Returns the function that mails invitations; null without a mail server. */
 export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): MailInvitation | null {
@@ -46,7 +46,7 @@ export function mailOf({ email, inviter, tenantId, role, expiresAt, link }: Mail
     subject: `${name} invites you to Diminuendo`,
     text: `${name} invites you to work with AI agents in Diminuendo, as a member of "${tenantId}" with the role "${role}".
 
-To accept, open this link. It works once, until ${TIME.format(expiresAt)} UTC:
+To accept, open this link. It works once, until ${new Date(expiresAt).toLocaleString("en-GB", TIME)} UTC:
 
 ${link}
 
