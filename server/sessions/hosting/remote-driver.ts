@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { StorageError } from "../../../log/storage-error.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import { AgentError, type Conversation } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
@@ -228,6 +229,16 @@ export class RemoteDriver implements SessionDriver, HostListener {
     };
   }
 
+  /**
+   * Waits until the events about files are committed. The host does not hold them, and repeats only calls without a result. On a full disk
+   * the agent continues, and the events are committed later.
+   */
+  async #versionsCommitted(): Promise<void> {
+    await this.#options.log.whenPersisted().catch((error: unknown) => {
+      if (!(error instanceof StorageError) || error.failure !== "delayed") throw error;
+    });
+  }
+
   async #run(method: string, args: readonly unknown[], signal: AbortSignal): Promise<unknown> {
     const { hosts, prepareWorkspace, conversation, files, hostOf, whenFunded } = this.#options;
     switch (method) {
@@ -244,11 +255,12 @@ export class RemoteDriver implements SessionDriver, HostListener {
       case "whenFunded":
         return whenFunded(...(args as Parameters<typeof whenFunded>));
       case "captureAll":
-        return files.captureAll(signal, this.#captureReport());
+        await files.captureAll(signal, this.#captureReport());
+        return this.#versionsCommitted();
       case "captureOne": {
         const change = await files.captureOne(args[0] as string);
         if (change !== null) this.#captureReport().changed(change);
-        return undefined;
+        return this.#versionsCommitted();
       }
       case "client": {
         const [turnId, request, ...rest] = args as [string, string, ...unknown[]];
