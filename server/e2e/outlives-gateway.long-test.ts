@@ -12,6 +12,7 @@ import { TestClient } from "../testing/test-client.ts";
 /** Number of kills; `KILLS=300` for the whole proof. */
 const KILLS = Number(process.env["KILLS"] ?? 8);
 const ROUNDS = Number(process.env["ROUNDS"] ?? 5);
+const TIME_LIMIT_MS = 600_000 + KILLS * 5_000;
 
 async function startGateway() {
   const folder = await temporaryFolder();
@@ -116,13 +117,17 @@ async function play(kills: number) {
   return { events: watcher.events, ledger, killed };
 }
 
-test("a turn whose gateway is killed again and again leaves the log of an undisturbed one, and does everything once", async () => {
-  const calm = await play(0);
-  for (let left = KILLS; left > 0; ) {
-    const { events, ledger, killed } = await play(left);
-    checkLog(events);
-    expect(storyOf(events)).toEqual(storyOf(calm.events));
-    expect(ledger).toBe(calm.ledger);
-    left -= Math.max(1, killed);
-  }
-});
+test(
+  "a turn whose gateway is killed again and again leaves the log of an undisturbed one, and does everything once",
+  async () => {
+    const calm = await play(0);
+    for (let left = KILLS; left > 0; ) {
+      const { events, ledger, killed } = await play(left);
+      checkLog(events);
+      expect(storyOf(events)).toEqual(storyOf(calm.events));
+      expect(ledger).toBe(calm.ledger);
+      left -= Math.max(1, killed);
+    }
+  },
+  TIME_LIMIT_MS,
+);
