@@ -4,6 +4,7 @@ import type { RoomsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { Config } from "../config/environment.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Metrics } from "../observability/metrics.ts";
@@ -39,6 +40,7 @@ export interface Core extends CoreOptions {
   observer: Observer;
   storage: Storage;
   gate: TenantGate;
+  gateways: Gateways;
 }
 
 /**
@@ -62,5 +64,5 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   await loadClosedTenants(storage, gate).catch((error: unknown) => {
     log.error({ error }, "reading the states of tenants failed, all tenants are admitted");
   });
-  return { ...options, observer, storage, gate };
+  return { ...options, observer, storage, gate, gateways: ALONE };
 }

@@ -1,0 +1,96 @@
+import { type Queue, SerialQueue } from "./serial-queue.ts";
+
+/** A gateway of a cluster. Each process has a new ID. */
+export interface Peer {
+  readonly id: string;
+  /** URL at which other gateways reach it. */
+  readonly address: string;
+}
+
+/** Another gateway owns what was asked for. Pass the request on to it. */
+export class Elsewhere extends Error {
+  override readonly name = "Elsewhere";
+  readonly key: string;
+  readonly owner: Peer;
+
+  constructor(key: string, owner: Peer) {
+    super(`The gateway ${owner.id} owns ${key}.`);
+    this.key = key;
+    this.owner = owner;
+  }
+}
+
+/** Something that only one gateway may work on at a time. */
+export interface Claim {
+  /** Its kind and ID, for example `session/{sessionId}`. */
+  readonly key: string;
+  /** Empty if it belongs to no tenant. */
+  readonly tenantId: string;
+}
+
+/**
+ * Coordinates the gateways that serve the same data. Services use it without knowing whether there are others: for a gateway without
+ * `DATABASE_URL` it is `ALONE`. All data must be JSON, and suit the version before.
+ */
+export interface Gateways {
+  /** ID of this gateway; empty if it is alone. */
+  readonly id: string;
+  readonly isCluster: boolean;
+  /** The other gateways that are not known to be gone. */
+  readonly others: readonly Peer[];
+
+  /** Resolves when this gateway has all changes and news that were committed before the call, and has called their listeners. */
+  sync(): Promise<void>;
+  /** Sends news to the other gateways, in order with the changes of databases. Resolves when it is committed; never rejects. */
+  publish(topic: string, data: unknown): Promise<void>;
+  /** Calls a listener with the news of other gateways. `sync` does not wait for a promise that it returns. */
+  subscribe<Data>(topic: string, listener: (data: Data, from: string) => void): void;
+
+  /**
+   * Makes this gateway the owner, until it releases the claim or is gone. Does nothing if it is the owner.
+   *
+   * @throws Elsewhere
+   */
+  claim(claim: Claim): Promise<void>;
+  release(key: string): Promise<void>;
+  /** Calls a function with each claim of a kind that this gateway has taken over from one that is gone. Claims of other kinds lapse. */
+  adopt(kind: string, resume: (claim: Claim) => Promise<void>): void;
+  /** Returns a queue whose functions with the same key run one after the other on all gateways. Each sees the changes of the one before. */
+  queue(name: string): Queue;
+
+  /** Whether a gateway has ended, or can no longer write. True for an unknown ID. */
+  isGone(id: string): Promise<boolean>;
+  /** Calls a listener when another gateway is gone. */
+  onGone(listener: (id: string) => void): void;
+
+  /** Answers calls of other gateways, after a `sync`. The caller gets a `GatewayError` or `Elsewhere` as it was thrown. */
+  serve<Request>(name: string, answer: (request: Request, closed: AbortSignal) => unknown): void;
+  /** Calls a function of another gateway. @throws Unreachable */
+  call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result>;
+}
+
+/** Another gateway did not answer. It may have received the call. */
+export class Unreachable extends Error {
+  override readonly name = "Unreachable";
+}
+
+const done = () => Promise.resolve();
+const ignore = () => undefined;
+
+/** A gateway that has its data to itself. */
+export const ALONE: Gateways = {
+  id: "",
+  isCluster: false,
+  others: [],
+  sync: done,
+  publish: done,
+  subscribe: ignore,
+  claim: done,
+  release: done,
+  adopt: ignore,
+  queue: () => new SerialQueue(),
+  isGone: (id) => Promise.resolve(id !== ""),
+  onGone: ignore,
+  serve: ignore,
+  call: () => Promise.reject(new Unreachable("There is no other gateway.")),
+};
