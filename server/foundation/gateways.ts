@@ -63,6 +63,11 @@ export interface Gateways {
   /** Calls a listener when another gateway is gone. */
   onGone(listener: (id: string) => void): void;
 
+  /** Whether this gateway is being drained. It then gets no further claims: `claim` throws `Elsewhere` with a gateway that serves. */
+  readonly isDraining: boolean;
+  /** Calls a function when the drain of this gateway begins. It gives up work and claims; the drain waits for it. */
+  onDrain(finish: () => Promise<void>): void;
+
   /** Answers calls of other gateways, after a `sync`. The caller gets a `GatewayError` or `Elsewhere` as it was thrown. */
   serve<Request>(name: string, answer: (request: Request, closed: AbortSignal) => unknown): void;
   /** Calls a function of another gateway. @throws Unreachable */
@@ -91,6 +96,8 @@ export const ALONE: Gateways = {
   queue: () => new SerialQueue(),
   isGone: (id) => Promise.resolve(id !== ""),
   onGone: ignore,
+  isDraining: false,
+  onDrain: ignore,
   serve: ignore,
   call: () => Promise.reject(new Unreachable("There is no other gateway.")),
 };

@@ -1,0 +1,106 @@
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+
+export interface BalancerOptions {
+  /** Port on the loopback interface; 0 for any free one. */
+  readonly port: number;
+  /** URLs of the gateways. They count as ready until a probe fails. */
+  readonly targets?: readonly string[];
+  /** Interval at which `/ready` of each gateway is probed, in ms. */
+  readonly probeMs?: number;
+}
+
+/** A load balancer for trials and tests. */
+export interface Balancer {
+  readonly url: string;
+  add(target: string): void;
+  /** Sends no further connections to a gateway. Open ones stay. */
+  remove(target: string): void;
+  close(): Promise<void>;
+}
+
+const PROBE_MS = 500;
+/** Time limit of a probe, in ms. Longer than the checks of `/ready` take. */
+const ANSWER_MS = 3000;
+
+/**
+ * Passes each TCP connection to the next gateway that is ready, and to another one if that refuses it. If none is ready, it tries the
+ * others, so that clients get the error of a gateway.
+ */
+export async function startBalancer({ port, targets = [], probeMs = PROBE_MS }: BalancerOptions): Promise<Balancer> {
+  const isReady = new Map(targets.map((target) => [target, true]));
+  const probing = new Set<string>();
+  const sockets = new Set<Socket>();
+  let turn = 0;
+
+  const track = (socket: Socket) => {
+    sockets.add(socket);
+    // `close` follows each error, and ends the other side.
+    return socket.on("error", () => socket.destroy()).on("close", () => sockets.delete(socket));
+  };
+  const mark = (target: string, ready: boolean) => {
+    if (isReady.has(target)) isReady.set(target, ready);
+  };
+  const candidates = () => {
+    const all = [...isReady.keys()];
+    const ready = all.filter((target) => isReady.get(target));
+    const first = turn++ % Math.max(ready.length, 1);
+    return [...ready.slice(first), ...ready.slice(0, first), ...all.filter((target) => !isReady.get(target))];
+  };
+  const pass = async (client: Socket) => {
+    for (const target of candidates()) {
+      const { hostname: host, port: targetPort } = new URL(target);
+      const gateway = track(connect({ host, port: Number(targetPort), noDelay: true, allowHalfOpen: true }));
+      try {
+        await once(gateway, "connect");
+      } catch {
+        mark(target, false);
+        continue;
+      }
+      if (client.destroyed) gateway.destroy();
+      else join(client, gateway);
+      return;
+    }
+    client.destroy();
+  };
+  const probe = async (target: string) => {
+    if (probing.has(target)) return;
+    probing.add(target);
+    mark(target, await answersReady(target));
+    probing.delete(target);
+  };
+
+  const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => void pass(track(client)));
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  const probes = setInterval(() => {
+    for (const target of isReady.keys()) void probe(target);
+  }, probeMs).unref();
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    add: (target) => void isReady.set(target, true),
+    remove: (target) => void isReady.delete(target),
+    async close() {
+      clearInterval(probes);
+      const closed = once(server.close(), "close");
+      for (const socket of sockets) socket.destroy();
+      await closed;
+    },
+  };
+}
+
+/** Connects two sockets. When one closes, the other one closes after its pending output. */
+function join(client: Socket, gateway: Socket): void {
+  client.on("close", () => gateway.destroySoon());
+  gateway.on("close", () => client.destroySoon());
+  client.pipe(gateway).pipe(client);
+}
+
+async function answersReady(target: string): Promise<boolean> {
+  try {
+    const response = await fetch(`${target}/ready`, { signal: AbortSignal.timeout(ANSWER_MS) });
+    await response.arrayBuffer();
+    return response.ok;
+  } catch {
+    return false;
+  }
+}
