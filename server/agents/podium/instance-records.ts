@@ -20,6 +20,8 @@ export interface InstanceRecordsOptions {
   readonly sessionFolder: (sessionId: string) => string;
   /** Deletes an instance on Podium. */
   readonly deleteInstance: (instanceId: string) => Promise<void>;
+  /** Whether other gateways use the folder, too. */
+  readonly isShared?: boolean;
   /** First delay before a failed deletion is repeated, in ms. */
   readonly retryMs?: number;
 }
@@ -45,13 +47,29 @@ export class InstanceRecords {
     this.#retryMs = options.retryMs ?? FIRST_RETRY_MS;
   }
 
-  /** Deletes the instances that an earlier process has left. */
+  /** Deletes the instances that an earlier process has left. Call it again when another gateway is gone. */
   async open(): Promise<void> {
-    await this.#load();
+    await (this.#options.isShared ? this.#read(new Set()) : this.#load());
     for (const record of [...this.#records.values()]) {
-      if (!existsSync(this.#options.sessionFolder(record.sessionId))) await this.release(record.instanceId);
+      // Not written: other gateways may find the same record at the same time.
+      if (!existsSync(this.#options.sessionFolder(record.sessionId))) this.#records.set(record.instanceId, { ...record, isReleased: true });
     }
     this.#deleteReleased();
+  }
+
+  /**
+   * Deletes the instances of a session before it gets a new one: they may still work for a gateway that has lost the session. No-op if the
+   * folder is not shared.
+   *
+   * @throws AgentError if Podium does not confirm it
+   */
+  async deleteFormer(sessionId: string): Promise<void> {
+    if (!this.#options.isShared) return;
+    await this.#load();
+    for (const { instanceId } of this.#of(sessionId)) {
+      await this.#options.deleteInstance(instanceId);
+      await this.#forget(instanceId);
+    }
   }
 
   /** Records a new instance. Releases the earlier ones of its session. */
@@ -88,17 +106,29 @@ export class InstanceRecords {
   }
 
   #load(): Promise<void> {
-    this.#loading ??= this.#read();
+    if (this.#options.isShared) return this.#read(new Set([...this.#records.keys()].map((instanceId) => this.#fileOf(instanceId))));
+    this.#loading ??= this.#read(new Set());
     return this.#loading;
   }
 
-  async #read(): Promise<void> {
+  /** Reads the files except for known ones, and drops the records that another gateway has removed. */
+  async #read(known: ReadonlySet<string>): Promise<void> {
     const { folder } = this.#options;
+    const before = [...this.#records.keys()];
     const names = (await readdir(folder).catch(nullIfMissing)) ?? [];
-    for (const name of names.filter((file) => file.endsWith(".json"))) {
-      const record = parsed(await readFile(join(folder, name), "utf8"));
-      if (record !== null) this.#records.set(record.instanceId, record);
+    const files = new Set(names.filter((name) => name.endsWith(".json")).map((name) => join(folder, name)));
+    for (const instanceId of before) if (!files.has(this.#fileOf(instanceId))) this.#records.delete(instanceId);
+    for (const file of files) {
+      if (known.has(file)) continue;
+      const record = parsed((await readFile(file, "utf8").catch(nullIfMissing)) ?? "null");
+      // A release is final, also if this file was read before it.
+      if (record !== null && !this.#records.get(record.instanceId)?.isReleased) this.#records.set(record.instanceId, record);
     }
+  }
+
+  async #forget(instanceId: string): Promise<void> {
+    await rm(this.#fileOf(instanceId), { force: true });
+    this.#records.delete(instanceId);
   }
 
   async #write(record: InstanceRecord): Promise<void> {
@@ -119,8 +149,7 @@ export class InstanceRecords {
           isComplete = false;
           continue;
         }
-        await rm(this.#fileOf(instanceId), { force: true });
-        this.#records.delete(instanceId);
+        await this.#forget(instanceId);
       }
       if (isComplete) this.#retryMs = this.#options.retryMs ?? FIRST_RETRY_MS;
       else this.#retryLater();

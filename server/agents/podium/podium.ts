@@ -7,7 +7,8 @@ import { PodiumClient } from "./podium-client.ts";
 /** Part of `Podium` that agents use. */
 export interface PodiumAccess {
   readonly client: PodiumClient;
-  readonly records: Pick<InstanceRecords, "add" | "release" | "releaseSession">;
+  /** Agent hosts, which only a single gateway has, need no `deleteFormer`. */
+  readonly records: Pick<InstanceRecords, "add" | "release" | "releaseSession"> & Partial<Pick<InstanceRecords, "deleteFormer">>;
 }
 
 /** The Podium that runs agents for this gateway. */
@@ -16,12 +17,14 @@ export class Podium implements PodiumAccess {
   readonly client: PodiumClient;
   readonly records: InstanceRecords;
 
-  constructor(config: PodiumConfig, dataDir: string) {
+  /** @param dataDir folder with the files of sessions: `FILES_DIR` if it is shared with other gateways */
+  constructor(config: PodiumConfig, dataDir: string, { isShared = false } = {}) {
     this.config = config;
     const layout = new Layout(dataDir);
     this.client = new PodiumClient(config);
     this.records = new InstanceRecords({
       folder: join(dataDir, "podium"),
+      isShared,
       sessionFolder: (sessionId) => layout.session(sessionId),
       deleteInstance: (instanceId) => this.client.deleteInstance(instanceId),
     });
