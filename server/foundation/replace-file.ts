@@ -1,7 +1,9 @@
 import { open, rename } from "node:fs/promises";
+import { whenNotHeld } from "./work-guard.ts";
 
 /** Replaces a file atomically, or creates it. Only its owner can read it. The text is on the disk when the promise resolves. */
 export async function replaceFile(path: string, text: string): Promise<void> {
+  await whenNotHeld();
   const file = await open(`${path}.new`, "w", 0o600);
   try {
     await file.writeFile(text);
@@ -9,5 +11,6 @@ export async function replaceFile(path: string, text: string): Promise<void> {
   } finally {
     await file.close();
   }
+  await whenNotHeld();
   await rename(`${path}.new`, path);
 }

@@ -1,6 +1,7 @@
 import { constants } from "node:fs";
 import { copyFile, mkdir, readFile, rename, rm, rmdir, unlink, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { whenNotHeld } from "../foundation/work-guard.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Layout } from "../storage/layout.ts";
 import { moveToWorkspace } from "./workspace.ts";
@@ -88,6 +89,7 @@ export class StagedRestore {
   async apply(warn: Warn): Promise<void> {
     const workspace = this.#layout.workspace(this.#sessionId);
     const attempt = (change: Promise<void>) => change.catch((error: unknown) => warn("restoring a file failed", error));
+    await whenNotHeld();
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
     // A deleted file may be in the place of a folder that is needed.
     for (const { path, hash } of this.targets) if (hash === null) await attempt(removeFile(workspace, path));
@@ -100,6 +102,7 @@ export class StagedRestore {
   async discard(): Promise<void> {
     const folder = this.#layout.restoring(this.#sessionId);
     // Without its plan, the rest of the folder has no meaning.
+    await whenNotHeld();
     await rm(join(folder, PLAN), { force: true });
     await rm(folder, { recursive: true, force: true });
   }
@@ -119,6 +122,7 @@ async function isInside(workspace: string, path: string): Promise<boolean> {
 async function removeFile(workspace: string, path: string): Promise<void> {
   const folder = await resolveInside(workspace, dirname(path));
   if (folder === null) return;
+  await whenNotHeld();
   await unlink(join(folder, basename(path))).catch(nullIfMissing);
   for (let parent = dirname(path); parent !== "."; parent = dirname(parent)) {
     if ((await rmdir(join(workspace, parent)).then(Boolean, () => null)) === null) return;

@@ -4,6 +4,7 @@ import { chmod, copyFile, type FileHandle, lstat, mkdir, readdir, rename, rm, wr
 import { dirname, join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../generated/gateway/types.ts";
+import { whenNotHeld } from "../foundation/work-guard.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { descriptorPath, normalizePath, nullIfMissing, openExactly, openInside, resolveInside } from "./workspace-path.ts";
 
@@ -157,11 +158,13 @@ async function replaceFile(
 ): Promise<void> {
   const path = normalizePath(given);
   if (path === "") throw notFound();
+  await whenNotHeld();
   const existing = await resolveInside(workspace, path);
   const target = existing ?? join(await folderFor(workspace, path), path.slice(path.lastIndexOf("/") + 1));
   const temporary = join(dirname(target), `.${randomUUID()}.tmp`);
   try {
     await write(temporary, existing === null ? undefined : (await lstat(existing)).mode);
+    await whenNotHeld();
     await rename(temporary, target);
   } catch (error) {
     await rm(temporary, { force: true });

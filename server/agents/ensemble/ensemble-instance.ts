@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { SecretValues } from "../../security/secret-values.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
@@ -63,6 +64,7 @@ export class EnsembleInstance implements AgentInstance {
         const request = { ...part, endpoint, instructions, outputTokens: entry.outputTokens ?? null };
         // Cancels the turn if its credits do not cover the request.
         await output.ready(expectedUsage(request));
+        await whenNotHeld();
         signal.throwIfAborted();
         return models.request(request, reader, signal);
       },

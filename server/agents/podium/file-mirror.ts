@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { unlink } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { IgnoredFolders } from "../../workspace/ignored-folders.ts";
 import { listPresentFiles } from "../../workspace/present-files.ts";
@@ -154,6 +155,7 @@ export class FileMirror {
     const content = await this.#read(path);
     if (content === null || sha256(content) !== known.hash) return;
     const real = await insideOrNull(() => resolveInside(this.#options.workspace, path));
+    await whenNotHeld();
     if (real !== null) await unlink(real).catch(nullIfMissing);
   }
 

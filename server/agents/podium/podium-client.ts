@@ -3,6 +3,7 @@ import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PodiumConfig } from "../../config/podium.ts";
 import { isRecord } from "../../foundation/is-record.ts";
+import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { EndpointFetch, RedirectError } from "../ensemble/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { countOf, type Fields, recordsIn, textOf } from "./message-fields.ts";
@@ -175,6 +176,7 @@ export class PodiumClient {
     });
     try {
       return await repeated.execute(async () => {
+        await whenNotHeld();
         const response = await this.#fetch(new URL(path, this.#base), init);
         if (!TEMPORARY.has(response.status)) return response;
         await response.body?.cancel();

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
+import { whenNotHeld, workGuard } from "../../foundation/work-guard.ts";
 import type { Environment } from "./process-environment.ts";
 import { isGroupRunning } from "./process-table.ts";
 
@@ -57,9 +58,15 @@ export class ProcessGroup {
    *
    * @throws NodeJS.ErrnoException if it cannot be started
    */
-  static start({ command, args, cwd, env, shell }: Command): Promise<ProcessGroup> {
+  static async start({ command, args, cwd, env, shell }: Command): Promise<ProcessGroup> {
+    const guard = workGuard();
+    if (guard !== null) {
+      guard.expectProcesses();
+      await whenNotHeld();
+    }
     return new Promise((resolve, reject) => {
-      const child = spawn(command, args, { cwd, env, shell, detached: true, stdio: "pipe" });
+      const child = spawn(command, args, { cwd, env: { ...env, ...guard?.environment }, shell, detached: true, stdio: "pipe" });
+      if (guard !== null && child.pid !== undefined) child.once("exit", guard.watch(child.pid));
       child.once("error", reject);
       child.once("spawn", () => {
         child.off("error", reject);

@@ -12,9 +12,13 @@ export async function processIds(): Promise<number[]> {
 /** Returns the group ID of a running process, or null if it is not running. */
 export async function groupOf(id: number): Promise<number | null> {
   const stat = await readFile(`/proc/${id}/stat`, "utf8").catch(() => "");
-  // The process name, in parentheses, may contain any character. State, parent and group follow it.
-  const [state, , group] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  const [state, , group] = statFields(stat);
   return state === ZOMBIE || group === undefined ? null : Number(group);
+}
+
+/** Returns the fields of `/proc/{id}/stat` after the name, which may contain any character: state, parent, group, session and so on. */
+export function statFields(stat: string): string[] {
+  return stat.slice(stat.lastIndexOf(")") + 2).split(" ");
 }
 
 /** Whether any process of a group is running. Null on systems without `/proc`. */

@@ -12,6 +12,7 @@ import type {
   SessionRepository,
 } from "../../../generated/gateway/types.ts";
 import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { StartingSession } from "../../sessions/agent/provisions.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -290,6 +291,7 @@ export class GithubRepositories implements SessionRepositories {
 
 /** Moves a complete clone to the workspace at once, so that a gateway that is killed leaves no part of it there. */
 async function place(folder: string, workspace: string): Promise<void> {
+  await whenNotHeld();
   try {
     await rename(folder, workspace);
   } catch (error) {

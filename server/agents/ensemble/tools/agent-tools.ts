@@ -1,5 +1,6 @@
 import { RequestError } from "@agentclientprotocol/sdk";
 import type { ToolLocation } from "../../../../generated/gateway/types.ts";
+import { whenNotHeld } from "../../../foundation/work-guard.ts";
 import { GatewayError } from "../../../request/gateway-error.ts";
 import { type AgentContext, AgentError, type TurnOutput } from "../../runtime/agent-runtime.ts";
 import type { ToolCall, ToolDescription, ToolResult, ToolSet } from "../tool-set.ts";
@@ -94,6 +95,8 @@ export class AgentTools implements ToolSet {
     } else {
       run.output.emit({ type: "tool_call_update", toolCallId: run.toolCallId, title });
     }
+    await whenNotHeld();
+    run.signal.throwIfAborted();
     return action.run();
   }
 

@@ -1,0 +1,87 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { statFields } from "../../agents/process/process-table.ts";
+
+/** Environment variable that identifies the gateway for which a process works. */
+export const MARKER = "DIMINUENDO_GUARD";
+/** Maximum number of searches. A process that is forked during one search is found by the next. */
+const ROUNDS = 10;
+
+/**
+ * The processes that work for the sessions of a gateway: its process groups, and on systems with `/proc` also processes that have the
+ * marker, and the descendants of all these. Synchronous, so that signals cannot overtake each other.
+ */
+export class GuardedProcesses {
+  readonly groups = new Set<number>();
+  readonly #marker: string;
+
+  constructor(marker: string) {
+    this.#marker = `${MARKER}=${marker}`;
+  }
+
+  /** Stops all processes. Returns the IDs that the search has found. */
+  hold(): Set<number> {
+    this.#signal("SIGSTOP", []);
+    const stopped = new Set<number>();
+    for (let round = 0; round < ROUNDS; round++) {
+      const found = [...this.#find()].filter((id) => !stopped.has(id));
+      if (found.length === 0) break;
+      for (const id of found) {
+        send(id, "SIGSTOP");
+        stopped.add(id);
+      }
+    }
+    return stopped;
+  }
+
+  resume(): void {
+    // Children first: a shell with job control would notice a child that is still stopped.
+    this.#signal("SIGCONT", [...this.#find()].reverse());
+  }
+
+  /** Kills all processes. Stops them first, because a child whose parent has ended is no longer found by it. */
+  kill(): void {
+    this.#signal("SIGKILL", this.hold());
+  }
+
+  #signal(signal: NodeJS.Signals, ids: Iterable<number>): void {
+    for (const id of ids) send(id, signal);
+    for (const group of this.groups) send(-group, signal);
+  }
+
+  #find(): Set<number> {
+    const all = processTable();
+    const roots = all.filter(({ id, session }) => this.groups.has(session) || read(id, "environ").split("\0").includes(this.#marker));
+    const found = new Set(roots.map(({ id }) => id));
+    const children = Map.groupBy(all, ({ parent }) => parent);
+    // The loop also visits the IDs that it adds.
+    for (const id of found) for (const child of children.get(id) ?? []) found.add(child.id);
+    return found;
+  }
+}
+
+/** Lists all processes. Each guarded group has a session of the same ID, which also contains the jobs of its shells. */
+function processTable(): { id: number; parent: number; session: number }[] {
+  if (process.platform !== "linux") return [];
+  const ids = readdirSync("/proc").map(Number).filter(Number.isInteger);
+  return ids.map((id) => {
+    const [, parent, , session] = statFields(read(id, "stat"));
+    return { id, parent: Number(parent), session: Number(session) };
+  });
+}
+
+/** Returns an empty text if the process has ended, or belongs to another user. */
+function read(id: number, file: string): string {
+  try {
+    return readFileSync(`/proc/${id}/${file}`, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+function send(id: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(id, signal);
+  } catch {
+    // The process has ended, or belongs to another user.
+  }
+}

@@ -1,0 +1,17 @@
+import { readFile } from "node:fs/promises";
+import { expect } from "vitest";
+import { statFields } from "../../agents/process/process-table.ts";
+
+type ProcessState = "running" | "held" | "ended";
+
+/** Returns the state of a process. Needs `/proc`. */
+export async function stateOf(pid: number): Promise<ProcessState> {
+  const [state = ""] = statFields(await readFile(`/proc/${pid}/stat`, "utf8").catch(() => ""));
+  if (["", "Z", "X"].includes(state)) return "ended";
+  return state === "T" ? "held" : "running";
+}
+
+/** Resolves when all processes are in a state. */
+export async function untilAll(pids: readonly number[], state: ProcessState): Promise<void> {
+  await expect.poll(() => Promise.all(pids.map(stateOf)), { timeout: 40_000, interval: 20 }).toEqual(pids.map(() => state));
+}
