@@ -3,11 +3,9 @@ import { constants } from "node:fs";
 import { copyFile, mkdir, open, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { PATHS } from "../../generated/gateway/paths.ts";
-import { SCALARS } from "../../generated/gateway/scalars.ts";
+import { isHash } from "../storage/content-hash.ts";
 import type { Layout } from "../storage/layout.ts";
 import { nullIfMissing } from "./workspace-path.ts";
-
-const HASH = new RegExp(SCALARS.ContentHash.pattern);
 
 /**
  * Stores a file for a session by its hash, beside the versions of the workspace files.
@@ -69,7 +67,7 @@ export async function readKeptFile(layout: Layout, sessionId: string, hash: stri
 export async function readLinkedFile(layout: Layout, sessionId: string, url: string): Promise<Buffer | null> {
   const start = keptPath(sessionId, "");
   const hash = url.startsWith(start) ? url.slice(start.length) : "";
-  return HASH.test(hash) ? readFile(layout.blob(sessionId, hash)).catch(nullIfMissing) : null;
+  return isHash(hash) ? readFile(layout.blob(sessionId, hash)).catch(nullIfMissing) : null;
 }
 
 /** Returns the hashes of the stored files that an event links to. */

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { getPriority, setPriority } from "node:os";
 import { workerData } from "node:worker_threads";
+import { giveWay } from "../../foundation/thread-priority.ts";
 import { Layout } from "../../storage/layout.ts";
 import type { ThreadOptions } from "../../storage/requests.ts";
 import { post, serveCalls } from "../../storage/thread.ts";
@@ -9,12 +9,7 @@ import { changeIndex, removeIndex } from "./index-file.ts";
 import { runStep } from "./index-step.ts";
 import { storeVectors } from "./vectors.ts";
 
-/** Gives the thread a third of the share of the others when processors are scarce. */
-const NICER = 5;
-const NICEST = 19;
-
-// Only on Linux does the priority apply to the calling thread, and not to the whole process.
-if (process.platform === "linux") setPriority(Math.min(getPriority() + NICER, NICEST));
+giveWay();
 
 const layout = new Layout((workerData as ThreadOptions).root);
 

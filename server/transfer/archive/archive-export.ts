@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import type { ArchiveManifest } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../log/storage-error.ts";
+import { giveWay } from "../../foundation/thread-priority.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
@@ -8,7 +9,6 @@ import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { hasMoreValues } from "./json-values.ts";
 import { exportSession } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
-import { giveWay } from "./thread-priority.ts";
 import { type ZipPart, ZipWriter } from "./zip-writer.ts";
 
 /** Writes the archive of an export. All methods throw TransferError if it exceeds a limit. */

@@ -2,6 +2,7 @@ import { closeSync, openSync, readSync, statSync } from "node:fs";
 import * as validators from "../../../generated/gateway/archive-validators.js";
 import type { ImportFormat } from "../../../generated/gateway/types.ts";
 import type { Validator } from "../../../generated/runtime/validation.ts";
+import { giveWay } from "../../foundation/thread-priority.ts";
 import { Layout } from "../../storage/layout.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -17,7 +18,6 @@ import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
 import { archivedSessions } from "./session-import.ts";
 import type { ImportContext, ImportRules, ReadSession, SessionSource } from "./session-source.ts";
 import type { ThreadContext } from "./thread-context.ts";
-import { giveWay } from "./thread-priority.ts";
 import { ZipReader } from "./zip-reader.ts";
 
 /** The file of an import, and how it is imported. */

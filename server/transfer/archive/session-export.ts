@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { logHead, serializeDurable } from "../../../generated/gateway/serializers.ts";
 import type { ArchivedBaselineFile, ArchivedSession, DurableEvent, SessionRepository } from "../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../log/well-formed-json.ts";
 import { omitUndefined } from "../../foundation/omit-undefined.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { type ReadTurn, trackTurn } from "../../sessions/state/open-turn.ts";
+import { isHash } from "../../storage/content-hash.ts";
 import type { Layout } from "../../storage/layout.ts";
 import type { StoredTotals } from "../../storage/session-totals.ts";
 import { BaselinePack } from "../../workspace/baseline-pack.ts";
@@ -25,8 +25,6 @@ export interface SessionExportOptions {
   /** Adds an entry to the archive. */
   readonly add: (name: string, pieces: Iterable<Buffer>, isExecutable?: boolean) => void;
 }
-
-const HASH = new RegExp(SCALARS.ContentHash.pattern);
 
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;
@@ -106,7 +104,7 @@ function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
 function versionsOf(layout: Layout, sessionId: string): string[] {
   const blobs = join(layout.session(sessionId), "blobs");
   const folders = existsSync(blobs) ? readdirSync(blobs).filter((name) => name.length === 2) : [];
-  return folders.flatMap((folder) => readdirSync(join(blobs, folder)).filter((name) => HASH.test(name))).sort();
+  return folders.flatMap((folder) => readdirSync(join(blobs, folder)).filter((name) => isHash(name))).sort();
 }
 
 async function baselineOf(layout: Layout, sessionId: string): Promise<ArchivedBaselineFile[]> {

@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import * as validators from "../../../generated/gateway/archive-validators.js";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ArchivedSession, DurableEvent } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { newRecord, type SessionRecord } from "../../sessions/session-record.ts";
 import { SYSTEM_USER } from "../../sessions/state/session-state.ts";
+import { isHash } from "../../storage/content-hash.ts";
 import { BaselinePack } from "../../workspace/baseline-pack.ts";
 import { normalizePath } from "../../workspace/workspace-path.ts";
 import type { Location } from "../tally.ts";
@@ -19,7 +19,6 @@ import { atRest } from "./session-export.ts";
 import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } from "./session-source.ts";
 
 const SESSION_FOLDER = /^sessions\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\//;
-const HASH = new RegExp(SCALARS.ContentHash.pattern);
 
 /** Counts the sessions of a gateway's archive, and reads those that no other thread takes. @throws TransferError if there are too many */
 export function archivedSessions(entries: ListedEntries, context: ImportContext): { count: number; source: SessionSource } {
@@ -151,7 +150,7 @@ class SessionImport {
     if (name.startsWith(workspace)) return this.#entries.extract(name, join(staging.workspace(id), name.slice(workspace.length)));
     if (name === baseline) return this.#entries.extract(name, join(staging.baseline(id), "content"));
     const hash = name.slice(versions.length);
-    if (!name.startsWith(versions) || !HASH.test(hash)) throw new TransferError("A session has no entry with this name.");
+    if (!name.startsWith(versions) || !isHash(hash)) throw new TransferError("A session has no entry with this name.");
     return this.#entries.extract(name, staging.blob(id, hash), hash);
   }
 }

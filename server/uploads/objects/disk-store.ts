@@ -4,8 +4,9 @@ import { copyFile, link, mkdir, open, rename, rm, stat } from "node:fs/promises"
 import { dirname, join } from "node:path";
 import { addAbortSignal } from "node:stream";
 import { namesIn, nullIfAbsent } from "../../foundation/missing-files.ts";
+import { isHash } from "../../storage/content-hash.ts";
 import type { Layout } from "../../storage/layout.ts";
-import { isHash, type ObjectStore, type ReadOptions, type StoredObject } from "./object-store.ts";
+import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the pieces in which objects are read, in bytes. */
 const PIECE_BYTES = 256 * 1024;

@@ -1,7 +1,3 @@
-import { SCALARS } from "../../../generated/gateway/scalars.ts";
-
-const HASH = new RegExp(SCALARS.ContentHash.pattern);
-
 /** Positions of the first and last byte of a part. */
 export interface ByteRange {
   readonly first: number;
@@ -43,9 +39,4 @@ export interface ObjectStore {
   /** Checks that the store can be reached. */
   check(): Promise<void>;
   close(): void;
-}
-
-/** Whether a name is that of an object. */
-export function isHash(name: string): boolean {
-  return HASH.test(name);
 }

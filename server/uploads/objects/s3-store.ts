@@ -13,7 +13,8 @@ import { Upload } from "@aws-sdk/lib-storage";
 import type { BucketConfig } from "../../config/objects.ts";
 import { withoutPauses } from "../../foundation/without-pauses.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
-import { isHash, type ObjectStore, type ReadOptions, type StoredObject } from "./object-store.ts";
+import { isHash } from "../../storage/content-hash.ts";
+import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */
 const PART_BYTES = 16 * 1024 * 1024;
