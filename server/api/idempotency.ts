@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import type { Gateways } from "../foundation/gateways.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { type Membership, OperatorAccess } from "../request/membership.ts";
@@ -31,6 +32,7 @@ type Warn = (tenantId: string, sessionId: string, message: string, error: unknow
 interface StoredRow {
   fingerprint: string;
   status: number | null;
+  /** Headers of the answer. While there is none, the ID of the gateway that handles the request; null if it is alone. */
   headers: string | null;
   /** Body of the answer. While there is none, the ID of the resource that the request creates. */
   body: string | null;
@@ -39,15 +41,17 @@ interface StoredRow {
 /** Replays the stored response when a request is repeated with the same `Idempotency-Key`. */
 export class Idempotency {
   readonly #storage: Storage;
+  readonly #gateways: Pick<Gateways, "id" | "isGone">;
   readonly #now: () => number;
   readonly #warn: Warn;
-  /** Keys of the requests that are being handled. All other unfinished ones were interrupted by a kill. */
+  /** Keys of the requests that are being handled here. Other unfinished ones are being handled by another gateway, or were interrupted by a kill. */
   readonly #running = new Set<string>();
   readonly #claims = new SerialQueue();
 
   /** @param warn logs keys that could not be stored or released */
-  constructor(storage: Storage, now: () => number, warn: Warn) {
+  constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, warn: Warn) {
     this.#storage = storage;
+    this.#gateways = gateways;
     this.#now = now;
     this.#warn = warn;
   }
@@ -124,30 +128,37 @@ export class Idempotency {
   }
 
   /** Claims a key, or returns its stored response. @param isRunning whether a request with this key is being handled */
-  async #claim({ membership, key, begunAt }: IdempotentRequest, fingerprint: string, isRunning: boolean): Promise<Answer | null> {
+  async #claim(request: IdempotentRequest, fingerprint: string, isRunning: boolean): Promise<Answer | null> {
+    const { membership, key, begunAt } = request;
     const { tenantId, userId } = membership;
     const database = databaseOf(membership);
+    const own = this.#gateways.id || null;
     const [, claimed] = await this.#storage.transact(database, [
       { sql: "DELETE FROM idempotent_requests WHERE created_at < ?", params: [begunAt - LIMITS.idempotencyTime] },
       {
-        sql: "INSERT OR IGNORE INTO idempotent_requests (user_id, key, fingerprint, created_at) VALUES (?, ?, ?, ?)",
-        params: [userId, key, fingerprint, begunAt],
+        sql: "INSERT OR IGNORE INTO idempotent_requests (user_id, key, fingerprint, headers, created_at) VALUES (?, ?, ?, ?, ?)",
+        params: [userId, key, fingerprint, own, begunAt],
       },
     ]);
     if (claimed === 1) return null;
-    if (isRunning) throw new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.");
+    if (isRunning) throw stillRunning();
     let row = await this.#read(membership, key);
     if (row?.status === null) {
       // The answer may still be in the journal.
       await this.#storage.applyJournal({ tenantId });
       row = await this.#read(membership, key);
     }
-    if (row === undefined || row.status === null) {
+    // Another gateway has released the key meanwhile.
+    if (row === undefined) return this.#claim(request, fingerprint, false);
+    if (row.status === null) {
+      const handler = row.headers;
+      if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler))) throw stillRunning();
       // Only the same request creates the same resource.
-      const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, created_at = ?
-                   WHERE user_id = ? AND key = ?`;
-      await this.#storage.transact(database, [{ sql, params: [fingerprint, fingerprint, begunAt, userId, key] }]);
-      return null;
+      const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, headers = ?, created_at = ?
+                   WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS ?`;
+      const params = [fingerprint, fingerprint, own, begunAt, userId, key, handler];
+      const [taken] = await this.#storage.transact(database, [{ sql, params }]);
+      return taken === 1 ? null : this.#claim(request, fingerprint, false);
     }
     if (row.fingerprint !== fingerprint) throw new GatewayError("CONFLICT", "This Idempotency-Key was used for another request.");
     return { status: row.status, headers: JSON.parse(row.headers ?? "{}") as Record<string, string>, body: row.body ?? "" };
@@ -164,6 +175,10 @@ export class Idempotency {
       { sql: "DELETE FROM idempotent_requests WHERE user_id = ? AND key = ? AND status IS NULL", params: [membership.userId, key] },
     ]);
   }
+}
+
+function stillRunning(): GatewayError {
+  return new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.");
 }
 
 /** Returns the database with the keys of a caller. Requests of operators belong to no tenant. */

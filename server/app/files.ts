@@ -20,7 +20,7 @@ export interface UploadedFiles {
 }
 
 export function createUploadedFiles(
-  { storage, config, gate, observer: { warn }, now }: Core,
+  { storage, config, gate, gateways, observer: { warn }, now }: Core,
   { uploads, directory }: SessionParts,
   { members, configStore }: Pick<Services, "members" | "configStore">,
   apiKeys: Services["apiKeys"]["store"],
@@ -37,7 +37,7 @@ export function createUploadedFiles(
     return own.filter((permission) => key.permissions.includes(permission));
   };
   const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, permissionsOf });
-  const resumable = new ResumableUploads(storage, uploads, now);
+  const resumable = new ResumableUploads(storage, uploads, now, gateways);
   const sweep = new FileSweep({ storage, uploads, resumable, gate, warn, now });
   gate.addPart({
     name: "files",

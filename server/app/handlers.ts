@@ -11,7 +11,6 @@ import { ProjectsOperations } from "../configuration/projects/projects-operation
 import { SettingsOperations } from "../configuration/settings/settings-operations.ts";
 import { CredentialsOperations } from "../credentials/credentials-operations.ts";
 import { TenantsRotation } from "../credentials/tenants-rotation.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
 import { CheckoutsOperations } from "../integrations/github/checkouts-operations.ts";
 import { GithubJournal } from "../integrations/github/github-journal.ts";
 import { GithubOperations } from "../integrations/github/github-operations.ts";
@@ -147,12 +146,18 @@ export function createOperations(
           core.identity?.companiesChanged();
         },
       },
-      new SerialQueue(),
+      core.gateways.queue("sign-in-providers"),
     ),
     credentials: new CredentialsOperations({
       credentials: services.credentials,
       usersOf: (name) => catalogue.usersOf(name).map((agentType) => `agents/${agentType}`),
-      rotation: new TenantsRotation({ rotation: services.keyRotation, storage, operators: services.operators, sessions: directory }),
+      rotation: new TenantsRotation({
+        rotation: services.keyRotation,
+        storage,
+        operators: services.operators,
+        sessions: directory,
+        gateways: core.gateways,
+      }),
     }),
     tenantSettings: new SettingsOperations(store),
     rooms: new RoomsOperations({ directory: services.rooms, agents: services.roomAgents, streams, access, catalogue }),
@@ -160,6 +165,7 @@ export function createOperations(
     billing: new BillingOperations({
       storage,
       budgets,
+      changes: core.gateways.queue("budgets"),
       mayGrant: async (membership) => core.config.creditGrants === "tenant" || services.operators.includes(membership),
       now,
     }),

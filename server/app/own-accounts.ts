@@ -22,7 +22,7 @@ export async function startAccounts(
     members,
     index,
     changes,
-    onOwner: (tenantId, userId) => roleChanges.apply(tenantId, userId, predefinedGrant("owner")),
+    onOwner: async (tenantId, userId) => roleChanges.apply(tenantId, userId, predefinedGrant("owner")),
     now,
     warn,
   });

@@ -6,7 +6,7 @@ import { agentCredentials } from "../credentials/agent-credentials.ts";
 import { Credentials } from "../credentials/credentials.ts";
 import { KeyRotation } from "../credentials/key-rotation.ts";
 import { SEALED_COLUMNS, sealedColumn } from "../credentials/sealed-column.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Queue } from "../foundation/serial-queue.ts";
 import { JobRunner } from "../jobs/job-runner.ts";
 import { JournalReaders } from "../jobs/journal-readers.ts";
 import { ConfigurationRecorder } from "../journal/configuration-recorder.ts";
@@ -77,7 +77,7 @@ export interface Services {
   keyRotation: KeyRotation;
   autoJoin: AutoJoin;
   /** Changes of the members and roles of each tenant, which run one after the other. */
-  memberChanges: SerialQueue;
+  memberChanges: Queue;
   roleChanges: RoleChanges;
   /** Connections of tenants to other services. */
   integrations: Integrations;
@@ -158,7 +158,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     warn,
   });
   const { layout } = storage;
-  const skills = new SkillsService({ store: configStore, layout, warn, now });
+  const skills = new SkillsService({ store: configStore, changes: core.gateways.queue("skills"), layout, warn, now });
   provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), warn }));
   const search = new SearchService({
     storage,
@@ -166,6 +166,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     store: configStore,
     gate: core.gate,
     embedding: config.embedding,
+    isCluster: core.gateways.isCluster,
     onFault: observer.fault,
     warn,
   });
@@ -179,7 +180,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const credentials = new Credentials({ store: configStore, secrets, now, warn });
   provisions.add(agentCredentials(credentials, catalogue));
   const mailDomains = new MailDomains(platform, now);
-  const memberChanges = new SerialQueue();
+  const memberChanges = core.gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
   const autoJoin = new AutoJoin({ storage, members, index: memberships, roles, changes: memberChanges, onJoined, now });

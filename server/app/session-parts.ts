@@ -35,7 +35,7 @@ const DISK_FULL = {
   message: "The gateway's disk is full. New events are delayed until space is available.",
 } as const;
 
-export function createSessionParts({ storage, observer, catalogue, podium, config, gate, now }: Core): SessionParts {
+export function createSessionParts({ storage, observer, catalogue, podium, config, gate, gateways, now }: Core): SessionParts {
   const broadcaster = new Broadcaster();
   const roomBroadcaster = new LogBroadcaster();
   const eventLog = new EventLog({
@@ -56,7 +56,7 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
   });
   const budgets = new BudgetStore(storage);
   const credits = new CreditLedger(storage, budgets, now);
-  const uploads = new Uploads({ storage, bucket: config.bucket, gate, warn: observer.warn, now });
+  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, warn: observer.warn, now });
   const provisions = new Provisions();
   const hosts = new AgentHosts(storage.layout.root, podium);
   const directory = new SessionDirectory({

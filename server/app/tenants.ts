@@ -17,6 +17,7 @@ import type { SessionParts } from "./session-parts.ts";
 export interface Tenants {
   readonly operations: TenantsOperations;
   readonly flags: FlagsOperations;
+  readonly lifecycle: TenantLifecycle;
   readonly purges: Purges;
 }
 
@@ -24,7 +25,7 @@ export interface Tenants {
 const REQUESTS_MS = 30_000;
 
 export function createTenants(core: Core, parts: SessionParts, services: Services): Tenants {
-  const { storage, gate, config, now } = core;
+  const { storage, gate, gateways, config, now } = core;
   const { warn } = core.observer;
   const { directory, broadcaster } = parts;
   const { platform, operators, invitations, members, memberships: index } = services;
@@ -32,15 +33,16 @@ export function createTenants(core: Core, parts: SessionParts, services: Service
   const isMember = async (tenantId: string, userId: string) =>
     (await directory.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 0;
   const data = new TenantData({ storage, platform, index, isMember });
-  const lifecycle = new TenantLifecycle({ platform, store, gate, parts: () => allParts(core, parts, services, data), now, warn });
+  const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => allParts(core, parts, services, data), now, warn });
   const steps = () => purgeSteps(core, parts, services, data);
-  const purges = new Purges({ platform, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, warn });
+  const purges = new Purges({ platform, gateways, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, warn });
   const flags = new FlagStore(platform);
   const hasAccounts = config.builtinIdentity !== null;
   const shared = { platform, store, lifecycle, purges, flags, operators, invitations, hasAccounts, now };
   return {
     operations: new TenantsOperations({ ...shared, sessions: directory }),
-    flags: new FlagsOperations({ store: flags, broadcaster, tenants: () => directory.tenants(), now }),
+    flags: new FlagsOperations({ store: flags, changes: gateways.queue("flags"), broadcaster, tenants: () => directory.tenants(), now }),
+    lifecycle,
     purges,
   };
 }

@@ -94,7 +94,7 @@ export function createTransports(
     onConnections: (count) => metrics.connections.set(count),
   });
   const socketIo = new SocketIoEndpoint({ guard, rooms: services.rooms, access, gate: core.gate, lifecycle, denials, devMode, log });
-  const idempotency = new Idempotency(storage, now, observer.warn);
+  const idempotency = new Idempotency(storage, core.gateways, now, observer.warn);
   const http = createHttpServer({
     server: listener.server,
     pipeline: new OperationPipeline({

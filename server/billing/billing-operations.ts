@@ -1,7 +1,7 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Budget } from "../../generated/gateway/types.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Queue } from "../foundation/serial-queue.ts";
 import type { Call } from "../request/call.ts";
 import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
@@ -18,6 +18,8 @@ import { readUsage } from "./usage-report.ts";
 export interface BillingOptions {
   readonly storage: Storage;
   readonly budgets: BudgetStore;
+  /** Runs changes of the budget of a tenant one after the other. */
+  readonly changes: Queue;
   /** Whether a member with the permission `billing:write` may grant credits to the tenant. */
   readonly mayGrant: (membership: Membership) => Promise<boolean>;
   readonly now: () => number;
@@ -27,8 +29,6 @@ export interface BillingOptions {
 export class BillingOperations implements rest.BillingOperations<Call> {
   readonly #options: BillingOptions;
   readonly #ledger: LedgerReader;
-  /** Changes of budgets, one after the other for each tenant. */
-  readonly #changes = new SerialQueue();
 
   constructor(options: BillingOptions) {
     this.#options = options;
@@ -76,8 +76,8 @@ export class BillingOperations implements rest.BillingOperations<Call> {
 
   async writeBudget({ ifMatch, body }: rest.BillingWriteBudgetInput, { membership: { tenantId }, origin }: Call) {
     checkBudget(body);
-    const { budgets } = this.#options;
-    return this.#changes.run(tenantId, async () => {
+    const { budgets, changes } = this.#options;
+    return changes.run(tenantId, async () => {
       checkIfMatch(ifMatch, etagOf((await budgets.read(tenantId)).version), "The budget");
       return versioned(await budgets.write(tenantId, body, origin));
     });

@@ -29,6 +29,11 @@ export class BudgetStore {
     return known;
   }
 
+  /** Reads the budget of a tenant again with its next use. */
+  forget(tenantId: string): void {
+    this.#known.delete(tenantId);
+  }
+
   /** Replaces a budget. Calls for the same tenant must not overlap. */
   async write(tenantId: string, budget: Budget, origin: Origin): Promise<StoredBudget> {
     const before = await this.read(tenantId);

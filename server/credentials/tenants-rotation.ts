@@ -1,3 +1,4 @@
+import { type Gateways, Unreachable } from "../foundation/gateways.ts";
 import type { OperatorAuthority } from "../platform/operator-authority.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
@@ -8,10 +9,13 @@ import type { KeyRotation, Rotated } from "./key-rotation.ts";
 
 export interface TenantsRotationOptions {
   readonly rotation: KeyRotation;
+  readonly gateways: Pick<Gateways, "others" | "serve" | "call">;
   readonly storage: Pick<Storage, "transact">;
   readonly operators: Pick<OperatorAuthority, "includes">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
 }
+
+const CURRENT_KEY = "credentials.current-key";
 
 /** Rotates the encryption key of several tenants, and records it in their journals. */
 export class TenantsRotation {
@@ -19,6 +23,7 @@ export class TenantsRotation {
 
   constructor(options: TenantsRotationOptions) {
     this.#options = options;
+    options.gateways.serve(CURRENT_KEY, () => options.rotation.currentKeyId());
   }
 
   /** Returns all tenants, including suspended and archived ones, for an operator. @throws GatewayError FORBIDDEN for anybody else */
@@ -28,10 +33,14 @@ export class TenantsRotation {
     throw new GatewayError("FORBIDDEN", "Only operators can rotate the key of all tenants. Leave out allTenants to rotate that of yours.");
   }
 
-  /** @param signal ends the rotation. What is encrypted until then stays so */
+  /**
+   * @param signal ends the rotation. What is encrypted until then stays so
+   * @throws GatewayError CONFLICT if another gateway has another current key
+   */
   async rotate(tenantIds: readonly string[], origin: Origin, signal: AbortSignal): Promise<Rotated & { readonly keyId: string }> {
     const { rotation, sessions, storage } = this.#options;
     const keyId = await rotation.currentKeyId();
+    await this.#requireSameKey(keyId, signal);
     const results: Rotated[] = [];
     for (const tenantId of tenantIds) {
       if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
@@ -46,5 +55,18 @@ export class TenantsRotation {
       reencrypted: results.reduce((sum, { reencrypted }) => sum + reencrypted, 0),
       unreadable: results.flatMap(({ unreadable }) => unreadable),
     };
+  }
+
+  /** A gateway with another current key may be unable to read the rotated secrets, and would store new ones with its own key. */
+  async #requireSameKey(keyId: string, signal: AbortSignal): Promise<void> {
+    const { gateways } = this.#options;
+    for (const peer of gateways.others) {
+      const other = await gateways.call<string>(peer, CURRENT_KEY, null, signal).catch((error: unknown) => {
+        throw error instanceof Unreachable ? new GatewayError("CONFLICT", "Another gateway does not respond. Retry later.") : error;
+      });
+      if (other === keyId) continue;
+      const advice = "Give all gateways the same ENCRYPTION_KEYS first.";
+      throw new GatewayError("CONFLICT", `Gateways encrypt with different keys, "${keyId}" and "${other}". ${advice}`);
+    }
   }
 }

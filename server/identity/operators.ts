@@ -1,4 +1,4 @@
-import type { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Queue } from "../foundation/serial-queue.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import { joinLink } from "../platform/join-link.ts";
 import type { MembershipIndex } from "../platform/membership-index.ts";
@@ -14,7 +14,7 @@ export interface OperatorsOptions {
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "isEmpty">;
   /** Runs changes of the members and roles of a tenant one after the other. */
-  readonly changes: SerialQueue;
+  readonly changes: Queue;
   /** Called after somebody has become owner. */
   readonly onOwner: (tenantId: string, userId: string) => Promise<void>;
   readonly now: () => number;

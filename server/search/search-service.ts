@@ -13,6 +13,7 @@ export interface SearchServiceOptions extends Omit<SourcesOptions, "storage"> {
   readonly storage: Storage;
   readonly gate: Pick<TenantGate, "isActive" | "check">;
   readonly embedding: EmbeddingConfig | null;
+  readonly isCluster: boolean;
   readonly onFault: FaultListener;
 }
 
@@ -47,6 +48,7 @@ export class SearchService implements TenantPart {
     this.#indexing = {
       storage,
       thread: new LazyThread<IndexCalls>(new URL("./index/index.worker.ts", import.meta.url), root, onFault),
+      isCluster: options.isCluster,
       sources: new Sources(options),
       model: embedding === null ? null : new EmbeddingModel(embedding),
       warn,

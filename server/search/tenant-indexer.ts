@@ -12,6 +12,8 @@ export interface TenantIndexerOptions {
   readonly storage: Pick<Storage, "layout" | "query" | "transact" | "applyJournal">;
   readonly thread: LazyThread<IndexCalls>;
   readonly sources: Pick<Sources, "load">;
+  /** Whether other gateways have indexes of their own. The registry, which all share, then does not tell how far this one is. */
+  readonly isCluster: boolean;
   /** Null if none is configured. */
   readonly model: EmbeddingModel | null;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
@@ -69,7 +71,7 @@ export class TenantIndexer {
   async resume(): Promise<void> {
     if (!this.#exists) return;
     const { newest, indexed } = await this.#state();
-    if (indexed !== newest) this.schedule();
+    if (this.#options.isCluster || indexed !== newest) this.schedule();
   }
 
   /** Updates the index for a search. Waits only briefly. Returns whether it has everything that was committed before the call. */
@@ -145,7 +147,8 @@ export class TenantIndexer {
       }
       const isNews = result.isSettled && (this.#reached?.isSettled !== true || this.#reached.sequence !== result.sequence);
       this.#reached = result;
-      if (isNews) await storage.transact({ kind: "registry", tenantId }, [{ sql: NOTE_INDEXED, params: [result.sequence] }]);
+      if (isNews && !this.#options.isCluster)
+        await storage.transact({ kind: "registry", tenantId }, [{ sql: NOTE_INDEXED, params: [result.sequence] }]);
       return;
     }
   }

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
+import { createFileOnce } from "../foundation/create-file-once.ts";
 import { readIfExists } from "../foundation/read-if-exists.ts";
-import { replaceFile } from "../foundation/replace-file.ts";
 
 /** A key that encrypts secrets before they are stored. */
 export interface EncryptionKey {
@@ -45,13 +45,15 @@ export class EncryptionKeys {
     const stored = await this.#read();
     if (stored !== null) return stored;
     const key = { id: `file-${randomBytes(4).toString("hex")}`, value: randomBytes(KEY_BYTES).toString("base64") };
-    await replaceFile(this.#file, `${key.id}:${key.value}\n`);
-    return key;
+    return this.#parse(await createFileOnce(this.#file, `${key.id}:${key.value}\n`));
   }
 
   async #read(): Promise<EncryptionKey | null> {
     const text = await readIfExists(this.#file);
-    if (text === null) return null;
+    return text === null ? null : this.#parse(text);
+  }
+
+  #parse(text: string): EncryptionKey {
     const [id = "", value = ""] = text.trim().split(":");
     if (Buffer.from(value, "base64").length !== KEY_BYTES) throw new Error(`${this.#file} is damaged. Restore it from a backup.`);
     return { id, value };

@@ -2,7 +2,7 @@ import { access } from "node:fs/promises";
 import type { Skill } from "../../generated/gateway/types.ts";
 import type { ConfigStore } from "../configuration/config-store.ts";
 import type { TenantConfiguration } from "../configuration/tenant-configuration.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Queue } from "../foundation/serial-queue.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Layout } from "../storage/layout.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
@@ -13,6 +13,8 @@ import { type SkillRecord, SkillStore, type StoredSkill } from "./skill-store.ts
 
 export interface SkillsServiceOptions {
   readonly store: ConfigStore;
+  /** Runs changes of a tenant one after the other: an archive must not be removed while another skill with the same files is added. */
+  readonly changes: Queue;
   readonly layout: Layout;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
   /** Unix milliseconds. */
@@ -36,11 +38,11 @@ const ATTEMPTS = 10;
 export class SkillsService {
   readonly #options: SkillsServiceOptions;
   readonly #archives: SkillArchives;
-  /** Changes by tenant. An archive must not be removed while another skill with the same files is added. */
-  readonly #changes = new SerialQueue();
+  readonly #changes: Queue;
 
   constructor(options: SkillsServiceOptions) {
     this.#options = options;
+    this.#changes = options.changes;
     const usedHashes = async (tenantId: string) => new Set((await (await this.#skills(tenantId)).all()).map(({ hash }) => hash));
     this.#archives = new SkillArchives({ layout: options.layout, usedHashes, warn: options.warn });
   }

@@ -10,6 +10,14 @@ export interface StoredFlags {
   readonly version: number;
 }
 
+/** The only row of the table `flags`. */
+export interface FlagsRow {
+  readonly document: string;
+  readonly version: number;
+}
+
+export const SELECT_FLAGS = "SELECT document, version FROM flags";
+
 /** The flags in `platform.db`. They are kept in memory from their first use. */
 export class FlagStore {
   readonly #platform: PlatformDatabase;
@@ -40,14 +48,24 @@ export class FlagStore {
       { sql: "UPDATE flags SET document = ?, version = ?", params: [JSON.stringify(flags), written.version], expectChanges: 1 },
       platformEntry(origin, entry, now),
     ]);
-    this.#known = Promise.resolve(written);
+    this.remember(written);
     return written;
   }
 
-  async #load(): Promise<StoredFlags> {
-    const [row] = await this.#platform.query<{ document: string; version: number }>("SELECT document, version FROM flags", []);
-    return { flags: JSON.parse(row?.document ?? "[]") as Flag[], version: row?.version ?? 1 };
+  /** Keeps flags that were stored in memory. */
+  remember(stored: StoredFlags): void {
+    this.#known = Promise.resolve(stored);
   }
+
+  async #load(): Promise<StoredFlags> {
+    const [row] = await this.#platform.query<FlagsRow>(SELECT_FLAGS, []);
+    return toStoredFlags(row);
+  }
+}
+
+/** Converts the result of `SELECT_FLAGS`. */
+export function toStoredFlags(row: FlagsRow | undefined): StoredFlags {
+  return { flags: JSON.parse(row?.document ?? "[]") as Flag[], version: row?.version ?? 1 };
 }
 
 function byName(flags: readonly Flag[]): Map<string, Flag> {

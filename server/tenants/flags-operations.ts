@@ -3,7 +3,7 @@ import type * as rest from "../../generated/gateway/operations.ts";
 import { serializeFlagsChanged } from "../../generated/gateway/serializers.ts";
 import type { Flag } from "../../generated/gateway/types.ts";
 import { textFrame } from "../../log/text-frame.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Queue } from "../foundation/serial-queue.ts";
 import type { Call } from "../request/call.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
 import type { Broadcaster } from "../sessions/log/broadcaster.ts";
@@ -12,6 +12,8 @@ import type { FlagStore, StoredFlags } from "./flag-store.ts";
 
 export interface FlagsOperationsOptions {
   readonly store: FlagStore;
+  /** Runs changes of the flags one after the other. */
+  readonly changes: Queue;
   readonly broadcaster: Pick<Broadcaster, "members" | "announceToEach">;
   /** Lists the tenants that can be used. */
   readonly tenants: () => Promise<string[]>;
@@ -22,7 +24,6 @@ export interface FlagsOperationsOptions {
 /** REST endpoints of flags. */
 export class FlagsOperations implements rest.FlagsOperations<Call> {
   readonly #options: FlagsOperationsOptions;
-  readonly #changes = new SerialQueue();
 
   constructor(options: FlagsOperationsOptions) {
     this.#options = options;
@@ -33,9 +34,9 @@ export class FlagsOperations implements rest.FlagsOperations<Call> {
   }
 
   write({ ifMatch, body }: rest.FlagsWriteInput, { origin }: Call) {
-    const { store, now } = this.#options;
+    const { store, changes, now } = this.#options;
     const flags = normalizeFlags(body.flags);
-    return this.#changes.run("", async () => {
+    return changes.run("", async () => {
       const before = await store.read();
       checkIfMatch(ifMatch, etagOf(before.version), "The flags");
       const after = await store.write(flags, origin, now());
@@ -48,14 +49,22 @@ export class FlagsOperations implements rest.FlagsOperations<Call> {
     return { status: 200, body: { flags: enabledFlags((await this.#options.store.read()).flags, membership.tenantId) } } as const;
   }
 
+  /** Takes over the flags that another gateway has stored. */
+  follow(before: StoredFlags, after: StoredFlags): Promise<void> {
+    this.#options.store.remember(after);
+    return this.#announce(before.flags, after.flags);
+  }
+
   /** Sends their flags to the connections of the tenants for which they have changed. */
   async #announce(before: readonly Flag[], after: readonly Flag[]): Promise<void> {
-    const { broadcaster, tenants } = this.#options;
-    for (const tenantId of await tenants()) {
+    const { broadcaster, store, tenants } = this.#options;
+    const tenantIds = await tenants();
+    // Another gateway may have changed them again meanwhile.
+    const { flags: newest } = await store.read();
+    for (const tenantId of tenantIds) {
       if (broadcaster.members(tenantId).size === 0) continue;
-      const flags = enabledFlags(after, tenantId);
-      if (isDeepStrictEqual(flags, enabledFlags(before, tenantId))) continue;
-      const frame = textFrame(serializeFlagsChanged({ flags }));
+      if (isDeepStrictEqual(enabledFlags(after, tenantId), enabledFlags(before, tenantId))) continue;
+      const frame = textFrame(serializeFlagsChanged({ flags: enabledFlags(newest, tenantId) }));
       broadcaster.announceToEach(tenantId, () => frame);
     }
   }

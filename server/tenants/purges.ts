@@ -1,4 +1,5 @@
 import type { PurgeProgress } from "../../generated/gateway/types.ts";
+import { Elsewhere, type Gateways } from "../foundation/gateways.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import { platformEntry } from "../platform/platform-entry.ts";
@@ -15,6 +16,7 @@ export interface PurgeStep {
 
 export interface PurgesOptions {
   readonly platform: PlatformDatabase;
+  readonly gateways: Pick<Gateways, "claim" | "release" | "adopt" | "publish" | "subscribe">;
   readonly store: Pick<TenantStore, "read" | "states">;
   readonly gate: Pick<TenantGate, "set">;
   /** Ends everything that runs in a tenant. */
@@ -35,15 +37,25 @@ const LONGEST_RETRY_MS = 60_000;
 /** Time that a running step has to end when the gateway shuts down, in ms. The next start repeats one that does not. */
 const SHUTDOWN_MS = 2000;
 
-/** Purges tenants in the background, one after the other. A purge is no job, because jobs are kept in the registry that it removes. */
+/** Kind of the claim of a purge, and topic of its progress. */
+const PURGE = "purge";
+
+/**
+ * Purges tenants in the background, one after the other. A purge is no job, because jobs are kept in the registry that it removes. One
+ * gateway claims and runs it.
+ */
 export class Purges {
   readonly #options: PurgesOptions;
   readonly #queue = new SerialQueue();
+  /** Tenants that this gateway purges, or is about to claim. */
+  readonly #begun = new Set<string>();
   readonly #progress = new Map<string, PurgeProgress>();
   #isClosing = false;
 
   constructor(options: PurgesOptions) {
     this.#options = options;
+    options.gateways.adopt(PURGE, async ({ key }) => this.begin(key.slice(`${PURGE}/`.length)));
+    options.gateways.subscribe(PURGE, ([tenantId, progress]: [string, PurgeProgress]) => void this.#progress.set(tenantId, progress));
   }
 
   /** Continues the purges that an earlier process has begun. */
@@ -53,10 +65,9 @@ export class Purges {
 
   /** Purges a tenant whose state is `purging`, unless that is being done. */
   begin(tenantId: string): void {
-    if (this.#progress.has(tenantId)) return;
-    this.#progress.set(tenantId, { step: STOP });
-    // The tenant must not keep running while the purges of others come first.
-    void this.#attempt(tenantId, 0, this.#options.stop(tenantId));
+    if (this.#begun.has(tenantId) || this.#isClosing) return;
+    this.#begun.add(tenantId);
+    void this.#attempt(tenantId, 0, false);
   }
 
   progressOf(tenantId: string): PurgeProgress {
@@ -72,18 +83,28 @@ export class Purges {
     clearTimeout(timer);
   }
 
-  /** @param stopping resolves when nothing runs in the tenant */
-  async #attempt(tenantId: string, failures: number, stopping: Promise<void>): Promise<void> {
+  /** @param wasStopped whether an earlier attempt has ended everything that runs in the tenant */
+  async #attempt(tenantId: string, failures: number, wasStopped: boolean): Promise<void> {
+    const { gateways, stop } = this.#options;
+    const key = `${PURGE}/${tenantId}`;
+    let isStopped = wasStopped;
     try {
-      await stopping;
+      // Without a tenant, because the purge removes the claims of its tenant.
+      await gateways.claim({ key, tenantId: "" });
+      // The tenant must not keep running while the purges of others come first.
+      if (!isStopped) await stop(tenantId);
+      isStopped = true;
       await this.#queue.run("", () => this.#runSteps(tenantId));
-    } catch (error) {
       if (this.#isClosing) return;
+      await gateways.release(key);
+      this.#begun.delete(tenantId);
+    } catch (error) {
+      if (error instanceof Elsewhere || this.#isClosing) return void this.#begun.delete(tenantId);
       const { step } = this.progressOf(tenantId);
       this.#options.warn(tenantId, "", `the step ${step} of a purge failed`, error);
-      this.#progress.set(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });
+      this.#report(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });
       const again = () => {
-        if (!this.#isClosing) void this.#attempt(tenantId, failures + 1, step === STOP ? this.#options.stop(tenantId) : stopping);
+        if (!this.#isClosing) void this.#attempt(tenantId, failures + 1, isStopped);
       };
       setTimeout(again, Math.min(RETRY_MS * 2 ** failures, LONGEST_RETRY_MS)).unref();
     }
@@ -97,12 +118,17 @@ export class Purges {
     for (const step of steps()) {
       if (this.#isClosing) return;
       if (tenant.purgedSteps.includes(step.name)) continue;
-      if (this.progressOf(tenantId).step !== step.name) this.#progress.set(tenantId, { step: step.name });
+      if (this.progressOf(tenantId).step !== step.name) this.#report(tenantId, { step: step.name });
       await step.run(tenantId);
       tenant = { ...tenant, purgedSteps: [...tenant.purgedSteps, step.name] };
       await platform.transact([writeTenant(tenant)]);
     }
     await this.#finish(tenant);
+  }
+
+  #report(tenantId: string, progress: PurgeProgress): void {
+    this.#progress.set(tenantId, progress);
+    void this.#options.gateways.publish(PURGE, [tenantId, progress]);
   }
 
   async #finish(tenant: StoredTenant): Promise<void> {

@@ -1,5 +1,7 @@
 import type { TenantState, TenantTotals } from "../../generated/gateway/types.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import { type Gateways, Unreachable } from "../foundation/gateways.ts";
+import { onAllGateways } from "../foundation/on-all-gateways.ts";
+import { type Queue, SerialQueue } from "../foundation/serial-queue.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
 import { platformEntry } from "../platform/platform-entry.ts";
 import type { TenantGate, TenantPart } from "../platform/tenant-gate.ts";
@@ -9,6 +11,7 @@ import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./t
 
 export interface TenantLifecycleOptions {
   readonly platform: PlatformDatabase;
+  readonly gateways: Gateways;
   readonly store: TenantStore;
   readonly gate: Pick<TenantGate, "set">;
   /** Returns the parts of the gateway in the order in which they stop. They resume in the opposite order. */
@@ -27,13 +30,24 @@ const ENTRY_TYPES = {
   purging: "tenant.purge_started",
 } as const satisfies Partial<Record<TenantState, string>>;
 
+/** An order to the parts of a gateway. */
+export interface PartsOrder {
+  readonly tenantId: string;
+  readonly action: "stop" | "resume";
+}
+
 /** Changes the states of tenants. A state is stored before it takes effect, so that it holds after a kill. */
 export class TenantLifecycle {
   readonly #options: TenantLifecycleOptions;
-  readonly #changes = new SerialQueue();
+  readonly #changes: Queue;
+  /** Orders to the parts of this gateway, by tenant. */
+  readonly #orders = new SerialQueue();
+  readonly #tellAllGateways: (order: PartsOrder) => Promise<void>;
 
   constructor(options: TenantLifecycleOptions) {
     this.#options = options;
+    this.#changes = options.gateways.queue("tenants");
+    this.#tellAllGateways = onAllGateways(options.gateways, "tenants.follow", (order: PartsOrder) => this.follow(order));
   }
 
   /** Runs a change of a tenant after the earlier ones. @param change gets null if there is no such tenant */
@@ -42,7 +56,7 @@ export class TenantLifecycle {
   }
 
   /**
-   * Suspends, archives or resumes a tenant. Call it in turn. Resolves when all parts of the gateway have followed; if the tenant has the state
+   * Suspends, archives or resumes a tenant. Call it in turn. Resolves when all parts of all gateways have followed; if the tenant has the state
    * already, they do so again.
    *
    * @throws GatewayError INTERNAL if a part has failed. The tenant has the new state all the same.
@@ -61,6 +75,11 @@ export class TenantLifecycle {
   /** Stops all parts for a tenant that the gate rejects. @throws GatewayError INTERNAL if a part has failed */
   stop(tenantId: string): Promise<void> {
     return this.#tellParts(tenantId, "stop");
+  }
+
+  /** Stops or resumes the parts of this gateway, after earlier orders. @throws GatewayError INTERNAL if a part has failed */
+  follow(order: PartsOrder): Promise<void> {
+    return this.#orders.run(order.tenantId, () => this.#tellOwnParts(order));
   }
 
   /** Returns the totals of a tenant; null if its registry cannot be read. */
@@ -82,8 +101,15 @@ export class TenantLifecycle {
     return moved;
   }
 
+  async #tellParts(tenantId: string, action: PartsOrder["action"]): Promise<void> {
+    await this.#tellAllGateways({ tenantId, action }).catch((error: unknown) => {
+      if (!(error instanceof Unreachable)) throw error;
+      throw new GatewayError("INTERNAL", "The state of the tenant is kept, but another gateway has not confirmed it. Repeat the request.");
+    });
+  }
+
   /** Calls all parts, also after one of them has failed. */
-  async #tellParts(tenantId: string, action: "stop" | "resume"): Promise<void> {
+  async #tellOwnParts({ tenantId, action }: PartsOrder): Promise<void> {
     const { parts, warn } = this.#options;
     const failed: string[] = [];
     for (const part of action === "stop" ? parts() : parts().toReversed()) {

@@ -30,10 +30,10 @@ export class ContentSummary {
     this.#hash.update(piece);
   }
 
-  /** Writes a piece to a file, and adds it. */
-  async write(file: FileHandle, piece: Uint8Array): Promise<void> {
+  /** Writes a piece to a file, and adds it. @param start position in the file at which the summarized content begins */
+  async write(file: FileHandle, piece: Uint8Array, start = 0): Promise<void> {
     // A write to an almost full disk may stop early.
-    for (let at = 0; at < piece.length; ) at += (await file.write(piece, at)).bytesWritten;
+    for (let at = 0; at < piece.length; ) at += (await file.write(piece, at, piece.length - at, start + this.size + at)).bytesWritten;
     this.add(piece);
   }
 

@@ -1,3 +1,4 @@
+import { constants } from "node:fs";
 import { mkdir, open, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { nullIfAbsent } from "../foundation/missing-files.ts";
@@ -14,10 +15,19 @@ const KEPT_SUMMARIES = 1000;
 export class PartialFiles {
   /** By path, least recently used first. */
   readonly #summaries = new Map<string, ContentSummary>();
+  readonly #isShared: boolean;
+
+  /** @param isShared whether other machines write to the files, too */
+  constructor({ isShared }: { readonly isShared: boolean }) {
+    this.#isShared = isShared;
+  }
 
   /** Returns the number of bytes in a file. */
   async lengthOf(path: string): Promise<number> {
-    return (await stat(path).catch(nullIfAbsent))?.size ?? 0;
+    if (!this.#isShared) return (await stat(path).catch(nullIfAbsent))?.size ?? 0;
+    // Network file systems answer from their cache, unless the file is opened.
+    const file = await open(path).catch(nullIfAbsent);
+    return file === null ? 0 : (await file.stat().finally(() => file.close())).size;
   }
 
   /**
@@ -28,7 +38,8 @@ export class PartialFiles {
    */
   async append(path: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, size: number): Promise<void> {
     await mkdir(dirname(path), { recursive: true });
-    const file = await open(path, "a");
+    // Each byte is written to its own position, so that a gateway that wakes after a takeover adds nothing twice.
+    const file = await open(path, constants.O_WRONLY | constants.O_CREAT);
     try {
       const { size: before } = await file.stat();
       const summary = this.#take(path, before) ?? new ContentSummary();
@@ -41,7 +52,7 @@ export class PartialFiles {
           await file.truncate(before);
           throw tooLong(size);
         }
-        await summary.write(file, piece);
+        await summary.write(file, piece, start);
       }
     } finally {
       await file.close();

@@ -3,8 +3,9 @@ import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ResumableUpload } from "../../generated/gateway/types.ts";
 import { toStorageError } from "../../log/storage-error.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import { namesIn } from "../foundation/missing-files.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import type { Queue } from "../foundation/serial-queue.ts";
 import { withoutPauses } from "../foundation/without-pauses.ts";
 import type { Call } from "../request/call.ts";
 import { GatewayError } from "../request/gateway-error.ts";
@@ -31,8 +32,11 @@ interface UploadRow {
   is_finished: number;
 }
 
+/** Topic of the news that a request for an upload has arrived. */
+const TAKEN_OVER = "uploads.taken-over";
+
 /**
- * Uploads that continue after a lost connection or a restart.
+ * Uploads that continue after a lost connection or a restart, and at any gateway.
  *
  * Clients take an offset that equals the size for success. So an upload reports one byte less until its file is recorded: if the gateway is
  * killed or the object store fails in between, the client sends the last byte again, and that request records the file.
@@ -41,17 +45,22 @@ export class ResumableUploads {
   readonly #storage: Storage;
   readonly #uploads: Uploads;
   readonly #now: () => number;
-  readonly #partial = new PartialFiles();
-  /** Changes by the path of the upload. */
-  readonly #changes = new SerialQueue();
-  /** Interrupts the latest request of an upload, by its path. */
+  readonly #gateways: Gateways;
+  readonly #partial: PartialFiles;
+  /** Changes, by `keyOf`. */
+  readonly #changes: Queue;
+  /** Interrupts the latest request of an upload at this gateway, by `keyOf`. */
   readonly #receiving = new Map<string, AbortController>();
 
   /** @param now returns Unix milliseconds */
-  constructor(storage: Storage, uploads: Uploads, now: () => number) {
+  constructor(storage: Storage, uploads: Uploads, now: () => number, gateways = ALONE) {
     this.#storage = storage;
     this.#uploads = uploads;
     this.#now = now;
+    this.#gateways = gateways;
+    this.#partial = new PartialFiles({ isShared: gateways.isCluster });
+    this.#changes = gateways.queue("uploads");
+    gateways.subscribe(TAKEN_OVER, (key: string) => this.#interrupt(key));
   }
 
   /**
@@ -144,11 +153,11 @@ export class ResumableUploads {
   async sweep(tenantId: string): Promise<void> {
     await this.#uploads.transact(tenantId, [{ sql: "DELETE FROM uploads WHERE expires_at <= ?", params: [this.#now()] }]);
     for (const id of await namesIn(this.#storage.layout.uploads(tenantId))) {
-      const path = this.#pathOf(tenantId, id);
-      if (this.#receiving.has(path)) continue;
-      await this.#changes.run(path, async () => {
-        const [row] = await this.#query(tenantId, ["id = ? AND is_finished = 0", id], 1);
-        if (row === undefined) await this.#partial.remove(path);
+      const isUnfinished = async () => (await this.#query(tenantId, ["id = ? AND is_finished = 0", id], 1)).length > 0;
+      // A request may take long, also at another gateway.
+      if (this.#receiving.has(keyOf(tenantId, id)) || (await isUnfinished())) continue;
+      await this.#changes.run(keyOf(tenantId, id), async () => {
+        if (!(await isUnfinished())) await this.#partial.remove(this.#pathOf(tenantId, id));
       });
     }
   }
@@ -178,19 +187,26 @@ export class ResumableUploads {
   /** Runs a change of an upload after interrupting the earlier ones. */
   async #change<T>(tenantId: string, uploadId: string, change: (path: string, interrupted: AbortSignal) => Promise<T>): Promise<T> {
     const path = this.#pathOf(tenantId, uploadId);
+    const key = keyOf(tenantId, uploadId);
     const latest = new AbortController();
-    this.#receiving.get(path)?.abort(new GatewayError("CONFLICT", "A later request has taken over the upload."));
-    this.#receiving.set(path, latest);
+    this.#interrupt(key);
+    this.#receiving.set(key, latest);
     try {
-      return await this.#changes.run(path, () => change(path, latest.signal));
+      // News that came after the answer would interrupt the next request.
+      if (this.#gateways.isCluster) await this.#gateways.publish(TAKEN_OVER, key);
+      return await this.#changes.run(key, () => change(path, latest.signal));
     } catch (error) {
       if (error instanceof GatewayError) throw error;
       // The connection was lost. Nobody receives the error.
       if ((error as NodeJS.ErrnoException).code === "ECONNRESET") throw new GatewayError("INVALID_MESSAGE", "The body was cut off.");
       throw toStorageError(error);
     } finally {
-      if (this.#receiving.get(path) === latest) this.#receiving.delete(path);
+      if (this.#receiving.get(key) === latest) this.#receiving.delete(key);
     }
+  }
+
+  #interrupt(key: string): void {
+    this.#receiving.get(key)?.abort(new GatewayError("CONFLICT", "A later request has taken over the upload."));
   }
 
   async #find(call: Call, uploadId: string, ofAll = false): Promise<UploadRow> {
@@ -212,6 +228,10 @@ export class ResumableUploads {
   #pathOf(tenantId: string, uploadId: string): string {
     return join(this.#storage.layout.uploads(tenantId), uploadId.toLowerCase());
   }
+}
+
+function keyOf(tenantId: string, uploadId: string): string {
+  return `${tenantId}/${uploadId.toLowerCase()}`;
 }
 
 /** Reads bytes that the gateway has already. @throws GatewayError FILE_TOO_LARGE if there are more than `most` */

@@ -3,6 +3,7 @@ import { open, rm } from "node:fs/promises";
 import type { FileUsage, UploadedFile } from "../../generated/gateway/types.ts";
 import { StorageError, toStorageError } from "../../log/storage-error.ts";
 import type { BucketConfig } from "../config/objects.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import { TenantGate } from "../platform/tenant-gate.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Origin } from "../storage/journal-entry.ts";
@@ -46,6 +47,7 @@ export interface UploadsOptions {
   /** Bucket for the content. By default it is in the data folder. */
   bucket?: BucketConfig | null;
   gate?: TenantGate;
+  gateways?: Gateways;
   warn: ObjectsOptions["warn"];
   /** Unix milliseconds. */
   now: () => number;
@@ -61,12 +63,12 @@ export class Uploads {
   readonly #storage: Storage;
   readonly #now: () => number;
 
-  constructor({ storage, bucket = null, gate = new TenantGate(), warn, now }: UploadsOptions) {
+  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, warn, now }: UploadsOptions) {
     this.#storage = storage;
     this.#now = now;
     this.quota = new Quota(storage, now);
     const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
-    this.objects = new Objects({ layout: storage.layout, bucket, gate, isUsed, warn });
+    this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, warn });
   }
 
   /**

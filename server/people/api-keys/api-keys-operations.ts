@@ -3,7 +3,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ApiKey } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../log/storage-error.ts";
 import { isAddressRange } from "../../config/address-ranges.ts";
-import type { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import { requirePermission } from "../../request/authorize.ts";
 import type { Call } from "../../request/call.ts";
 import { decodeCursor, encodeCursor } from "../../request/cursor.ts";
@@ -22,7 +22,7 @@ export interface ApiKeysOptions {
   directory: ApiKeyDirectory;
   access: OpenAccess;
   /** Runs changes of the members and roles of a tenant one after the other, so that no key is added while its owner is removed. */
-  changes: SerialQueue;
+  changes: Queue;
   /** Returns the time in Unix milliseconds. */
   now: () => number;
 }

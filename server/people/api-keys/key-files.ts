@@ -1,6 +1,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { createFileOnce } from "../../foundation/create-file-once.ts";
 import { readIfExists } from "../../foundation/read-if-exists.ts";
 import { replaceFile } from "../../foundation/replace-file.ts";
 import { nullIfMissing } from "../../workspace/workspace-path.ts";
@@ -57,11 +58,10 @@ export class KeyFiles {
   async #readSecret(): Promise<Buffer> {
     await mkdir(join(this.#folder, "tenants"), { recursive: true, mode: 0o700 });
     const path = join(this.#folder, "secret");
-    const stored = await readIfExists(path);
-    const secret = stored === null ? randomBytes(SECRET_BYTES) : Buffer.from(stored, "base64");
+    const stored = (await readIfExists(path)) ?? (await createFileOnce(path, randomBytes(SECRET_BYTES).toString("base64")));
+    const secret = Buffer.from(stored, "base64");
     if (secret.length !== SECRET_BYTES)
       throw new Error("The secret of the API keys is damaged. Restore the file, or delete it and all keys.");
-    if (stored === null) await replaceFile(path, secret.toString("base64"));
     return secret;
   }
 

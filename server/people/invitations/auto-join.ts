@@ -1,4 +1,4 @@
-import type { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import type { MembershipIndex } from "../../platform/membership-index.ts";
 import type { RoleGrant } from "../../request/role-grant.ts";
 import { byUser, journalEntry } from "../../storage/journal-entry.ts";
@@ -12,7 +12,7 @@ export interface AutoJoinOptions {
   readonly index: Pick<MembershipIndex, "add">;
   readonly roles: Pick<RoleStore, "grant">;
   /** Runs changes of the members and roles of a tenant one after the other. */
-  readonly changes: SerialQueue;
+  readonly changes: Queue;
   /** Called after somebody has joined. */
   readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => void;
   readonly now: () => number;

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { StorageError } from "../../../log/storage-error.ts";
-import type { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import type { MembershipIndex } from "../../platform/membership-index.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { RoleGrant } from "../../request/role-grant.ts";
@@ -47,9 +47,9 @@ export interface InvitationsOptions {
   readonly roles: Pick<RoleStore, "grant">;
   readonly index: Pick<MembershipIndex, "add">;
   /** Runs changes of the members and roles of a tenant one after the other. */
-  readonly changes: SerialQueue;
+  readonly changes: Queue;
   /** Called after somebody has joined. */
-  readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => Promise<void>;
+  readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => void;
   readonly now: () => number;
 }
 
@@ -184,7 +184,7 @@ export class Invitations {
     } catch (error) {
       throw error instanceof StorageError && error.failure === "condition" ? notValid() : error;
     }
-    await onJoined(tenantId, userId, grant);
+    onJoined(tenantId, userId, grant);
     return { tenantId, role: row.role };
   }
 

@@ -1,7 +1,8 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Claims, Membership } from "../../request/membership.ts";
+import { predefinedGrant } from "../../request/role-grant.ts";
 import { openTestStorage } from "../../storage/testing/test-storage.ts";
 import { startTestGateway } from "../../testing/test-gateway.ts";
 import { MemberDirectory, type MemberDirectoryOptions } from "./member-directory.ts";
@@ -56,7 +57,7 @@ test("of many who came and went none is in memory", async () => {
   const { directory } = await openDirectory();
   await admit(directory);
   await expect.poll(() => sizeOf(directory)).toBe(0);
-  expect(await directory.known(TENANT, "user-10")).toBeUndefined();
+  expect(directory.known(TENANT, "user-10")).toBeUndefined();
   expect(await directory.membership(claims("user-10"))).toMatchObject({ userId: "user-10", role: expect.stringMatching(/member|owner/) });
 });
 
@@ -65,7 +66,7 @@ test("who is held is found, and everyone gets the same object", async () => {
   const held = await admit(directory);
   await expect.poll(() => sizeOf(directory)).toBe(held.length);
   for (const membership of held) {
-    expect(await directory.known(TENANT, membership.userId)).toBe(membership);
+    expect(directory.known(TENANT, membership.userId)).toBe(membership);
     expect(await directory.membership(claims(membership.userId))).toBe(membership);
   }
 });
@@ -73,10 +74,9 @@ test("who is held is found, and everyone gets the same object", async () => {
 test("who is admitted twice at once is one object, which a change of role finds", async () => {
   const { directory } = await openDirectory();
   const admitted = Promise.all([directory.membership(claims("ada")), directory.membership(claims("ada"))]);
-  const known = await directory.known(TENANT, "ada");
   const [first, second] = await admitted;
   expect(first).toBe(second);
-  expect(known).toBe(first);
+  expect(directory.assign(TENANT, "ada", predefinedGrant("viewer"))).toBe(first);
   expect(directory.size).toBe(1);
 });
 
@@ -88,18 +88,25 @@ test("who could not be admitted is tried again", async () => {
   const { directory, storage } = await openDirectory({ sessions: { openTenant } });
   await storage.transact({ kind: "registry", tenantId: TENANT }, []);
   await expect(directory.membership(claims("ada"))).rejects.toThrow("not now");
-  expect(await directory.known(TENANT, "ada")).toBeUndefined();
+  expect(directory.known(TENANT, "ada")).toBeUndefined();
   fails = false;
   expect(await directory.membership(claims("ada"))).toMatchObject({ role: "owner" });
 });
 
-test("who was forgotten while being admitted stays forgotten", async () => {
-  const { directory } = await openDirectory();
-  const admitted = directory.membership(claims("ada"));
-  directory.forget(TENANT, "ada");
-  await admitted;
+test("who is removed while being admitted is rejected", async () => {
+  const { directory, storage } = await openDirectory();
+  await directory.membership(claims("ada"));
+  // Drops her from memory, so that she is read again.
+  directory.assign(TENANT, "ada", null);
+  const read = directory.read.bind(directory);
+  vi.spyOn(directory, "read").mockImplementationOnce(async (...member) => {
+    const outdated = await read(...member);
+    await storage.transact({ kind: "registry", tenantId: TENANT }, [{ sql: "UPDATE members SET removed = 1", params: [] }]);
+    directory.assign(TENANT, "ada", null);
+    return outdated;
+  });
+  await expect(directory.membership(claims("ada"))).rejects.toMatchObject({ code: "FORBIDDEN" });
   expect(directory.size).toBe(0);
-  expect(await directory.known(TENANT, "ada")).toBeUndefined();
 });
 
 test("the email of a newer token is taken over, in memory and on disk", async () => {

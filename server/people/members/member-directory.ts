@@ -2,7 +2,7 @@ import type { Permission, Role } from "../../../generated/gateway/types.ts";
 import type { MembershipIndex } from "../../platform/membership-index.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { type Claims, Member } from "../../request/membership.ts";
-import { customGrant, isPredefined, predefinedGrant, type RoleGrant } from "../../request/role-grant.ts";
+import { customGrant, isPredefined, NO_ROLE, predefinedGrant, type RoleGrant } from "../../request/role-grant.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { byUser, journalEntry } from "../../storage/journal-entry.ts";
 import type { Statement } from "../../storage/requests.ts";
@@ -34,7 +34,9 @@ export interface MemberDirectoryOptions {
   warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
 
-const SELECT = "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
+/** Query for rows of members. */
+export const SELECT_MEMBERS =
+  "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
 
 /**
  * Members of all tenants. Each active member has one shared object, held by weak reference: it exists while a connection, a stream or a
@@ -45,6 +47,8 @@ export class MemberDirectory {
   readonly #memberships = new Map<string, WeakRef<Member>>();
   /** Reads in progress. */
   readonly #admitting = new Map<string, Promise<Member>>();
+  /** Reads in progress that a change has overtaken. They are repeated. */
+  readonly #outdated = new Set<string>();
   readonly #gone = new FinalizationRegistry<string>((key) => {
     // The member may have reconnected, with a new object.
     if (this.#memberships.get(key)?.deref() === undefined) this.#memberships.delete(key);
@@ -65,7 +69,7 @@ export class MemberDirectory {
    * @throws GatewayError FORBIDDEN if the user may not join
    */
   async membership(claims: Claims): Promise<Member> {
-    const membership = await (this.#find(claims.tenantId, claims.userId) ?? this.#admit(claims));
+    const membership = this.known(claims.tenantId, claims.userId) ?? (await this.#admit(claims));
     if (claims.email !== "" && claims.email !== membership.email) this.#changeEmail(membership, claims.email);
     return membership;
   }
@@ -74,14 +78,16 @@ export class MemberDirectory {
   list(tenantId: string): Promise<MemberRow[]> {
     return this.#options.storage.query<MemberRow>(
       { kind: "registry", tenantId },
-      `${SELECT} WHERE removed = 0 ORDER BY created_at, user_id`,
+      `${SELECT_MEMBERS} WHERE removed = 0 ORDER BY created_at, user_id`,
       [],
     );
   }
 
   /** Reads a member's row, even if removed; undefined if there is none. */
   async read(tenantId: string, userId: string): Promise<MemberRow | undefined> {
-    const [row] = await this.#options.storage.query<MemberRow>({ kind: "registry", tenantId }, `${SELECT} WHERE user_id = ?`, [userId]);
+    const [row] = await this.#options.storage.query<MemberRow>({ kind: "registry", tenantId }, `${SELECT_MEMBERS} WHERE user_id = ?`, [
+      userId,
+    ]);
     return row;
   }
 
@@ -97,60 +103,70 @@ export class MemberDirectory {
   }
 
   /** Returns the membership if it is in memory. */
-  async known(tenantId: string, userId: string): Promise<Member | undefined> {
-    return this.#find(tenantId, userId)?.catch(() => undefined);
+  known(tenantId: string, userId: string): Member | undefined {
+    return this.#memberships.get(keyOf(tenantId, userId))?.deref();
+  }
+
+  /**
+   * Gives a member a role that was stored. Returns the member if they are in memory.
+   *
+   * @param grant null if the member was removed
+   */
+  assign(tenantId: string, userId: string, grant: RoleGrant | null): Member | undefined {
+    const key = keyOf(tenantId, userId);
+    const member = this.known(tenantId, userId);
+    if (this.#admitting.has(key)) this.#outdated.add(key);
+    if (grant === null) this.#memberships.delete(key);
+    // Also for a removed member: requests that have begun must not change anything any more.
+    if (member !== undefined) member.grant = grant ?? NO_ROLE;
+    return member;
   }
 
   /** Gives the members of a role its new permissions. */
-  async regrant(tenantId: string, grant: RoleGrant): Promise<void> {
-    await Promise.allSettled(this.#admitting.values());
+  regrant(tenantId: string, grant: RoleGrant): void {
+    for (const key of this.#admitting.keys()) if (key.startsWith(keyOf(tenantId, ""))) this.#outdated.add(key);
     for (const reference of this.#memberships.values()) {
       const member = reference.deref();
       if (member?.tenantId === tenantId && member.grant.name === grant.name) member.grant = grant;
     }
   }
 
-  /** Drops a removed member from memory. */
-  forget(tenantId: string, userId: string): void {
-    const key = keyOf(tenantId, userId);
-    this.#memberships.delete(key);
-    this.#admitting.delete(key);
-  }
-
-  #find(tenantId: string, userId: string): Promise<Member> | undefined {
-    const key = keyOf(tenantId, userId);
-    const membership = this.#memberships.get(key)?.deref();
-    return membership === undefined ? this.#admitting.get(key) : Promise.resolve(membership);
-  }
-
-  /** Reads a membership and keeps a weak reference to it. */
+  /** Reads a membership, unless that is being done. */
   #admit(claims: Claims): Promise<Member> {
     const key = keyOf(claims.tenantId, claims.userId);
-    const admitting = this.#read(claims);
+    const admitting = this.#admitting.get(key) ?? this.#load(key, claims);
     this.#admitting.set(key, admitting);
-    const done = (membership?: Member) => {
-      if (this.#admitting.get(key) !== admitting) return;
-      this.#admitting.delete(key);
-      if (membership === undefined) return;
-      this.#memberships.set(key, new WeakRef(membership));
-      this.#gone.register(membership, key);
-    };
-    admitting.then(done, () => done());
     return admitting;
   }
 
-  async #read({ tenantId, userId, email }: Claims): Promise<Member> {
+  /** Reads a membership and keeps a weak reference to it. */
+  async #load(key: string, claims: Claims): Promise<Member> {
+    const { tenantId, userId } = claims;
+    try {
+      let row = await this.#readOrJoin(claims);
+      while (this.#outdated.delete(key)) row = await this.read(tenantId, userId);
+      if (row === undefined || row.removed === 1)
+        throw new GatewayError("FORBIDDEN", "You are not a member of this tenant. Ask one of its owners to add you.");
+      const member = new Member(userId, tenantId, row.email ?? "", grantOf(row));
+      this.#memberships.set(key, new WeakRef(member));
+      this.#gone.register(member, key);
+      return member;
+    } finally {
+      this.#admitting.delete(key);
+      this.#outdated.delete(key);
+    }
+  }
+
+  async #readOrJoin({ tenantId, userId, email }: Claims): Promise<MemberRow | undefined> {
     const { storage, sessions, index, autoJoinRole, isByInvitation = false, now } = this.#options;
     await sessions.openTenant(tenantId);
-    let row = await this.read(tenantId, userId);
-    if (row === undefined && !isByInvitation && (autoJoinRole !== null || !(await this.#hasMembers(tenantId)))) {
-      await index.add(tenantId, userId);
-      await storage.transact({ kind: "registry", tenantId }, joinStatements(userId, email, autoJoinRole, now()));
-      row = await this.read(tenantId, userId);
-    }
-    if (row === undefined || row.removed === 1)
-      throw new GatewayError("FORBIDDEN", "You are not a member of this tenant. Ask one of its owners to add you.");
-    return new Member(userId, tenantId, row.email ?? "", grantOf(row));
+    const row = await this.read(tenantId, userId);
+    if (row !== undefined || isByInvitation) return row;
+    // The first member may be this user, who has just joined at another gateway.
+    if (autoJoinRole === null && (await this.#hasMembers(tenantId))) return this.read(tenantId, userId);
+    await index.add(tenantId, userId);
+    await storage.transact({ kind: "registry", tenantId }, joinStatements(userId, email, autoJoinRole, now()));
+    return this.read(tenantId, userId);
   }
 
   async #hasMembers(tenantId: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 import type { ManageMembersReceived, MembersHandlers } from "../../../generated/gateway/handlers.ts";
 import type { Member as MemberView, Permission, Role } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../log/storage-error.ts";
-import type { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import type { MembershipIndex } from "../../platform/membership-index.ts";
 import { mayManageOwners, requirePermission } from "../../request/authorize.ts";
 import type { Call } from "../../request/call.ts";
@@ -20,7 +20,7 @@ export interface MembersServiceOptions {
   index: Pick<MembershipIndex, "add">;
   roleChanges: RoleChanges;
   /** Runs changes of the members and roles of a tenant one after the other. */
-  changes: SerialQueue;
+  changes: Queue;
   /** Finds a role of a tenant's own. */
   roles: { read: (tenantId: string, name: string) => Promise<{ readonly permissions: readonly Permission[] } | null> };
   /** Returns the statements that end what acts for a member who is removed: API keys and automations. */
@@ -81,7 +81,7 @@ export class MembersService implements MembersHandlers<Call> {
       { type: "member.added", subject: `members/${userId}`, data: { role }, before: null, after: { role } },
       () => new GatewayError("CONFLICT", "The user is already a member. Use set_role to change the role."),
     );
-    await this.#applied(call, userId, grant);
+    this.#applied(call, userId, grant);
   }
 
   async #setRole(userId: string, grant: RoleGrant, call: Call): Promise<void> {
@@ -96,7 +96,7 @@ export class MembersService implements MembersHandlers<Call> {
     };
     const entry = { type: "member.role_changed", subject: `members/${userId}`, data: { role } } as const;
     await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: { role } }, lastOwner);
-    await this.#applied(call, userId, grant);
+    this.#applied(call, userId, grant);
   }
 
   async #remove(userId: string, call: Call): Promise<void> {
@@ -112,7 +112,7 @@ export class MembersService implements MembersHandlers<Call> {
     const endings = await this.#options.endingsOf(call.membership.tenantId, userId, call.origin);
     await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: null }, lastOwner, endings);
     this.#options.onRemoved(call.membership.tenantId, userId);
-    await this.#applied(call, userId, null);
+    this.#applied(call, userId, null);
   }
 
   async #existing(userId: string, call: Call): Promise<MemberRow> {
@@ -137,9 +137,9 @@ export class MembersService implements MembersHandlers<Call> {
     }
   }
 
-  #applied(call: Call, userId: string, grant: RoleGrant | null): Promise<void> {
+  #applied(call: Call, userId: string, grant: RoleGrant | null): void {
     // The member may have sent the request.
-    return this.#options.roleChanges.apply(call.membership.tenantId, userId, grant, (close) => call.afterReply(close));
+    this.#options.roleChanges.apply(call.membership.tenantId, userId, grant, (close) => call.afterReply(close));
   }
 }
 

@@ -1,13 +1,13 @@
 import { serializeMemberUpdated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../log/text-frame.ts";
 import type { Membership } from "../../request/membership.ts";
-import { NO_ROLE, type RoleGrant, roleFields } from "../../request/role-grant.ts";
+import { type RoleGrant, roleFields } from "../../request/role-grant.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "./member-directory.ts";
 
 export interface RoleChangesOptions {
-  readonly members: Pick<MemberDirectory, "known" | "forget" | "regrant">;
+  readonly members: Pick<MemberDirectory, "assign" | "regrant">;
   readonly broadcaster: Pick<Broadcaster, "announce" | "announceToEach">;
   readonly access: OpenAccess;
 }
@@ -24,17 +24,9 @@ export class RoleChanges {
    * @param grant null if the member was removed
    * @param afterReply runs a function that may close the connection of the request
    */
-  async apply(
-    tenantId: string,
-    userId: string,
-    grant: RoleGrant | null,
-    afterReply: (close: () => void) => void = (close) => close(),
-  ): Promise<void> {
+  apply(tenantId: string, userId: string, grant: RoleGrant | null, afterReply: (close: () => void) => void = (close) => close()): void {
     const { members, broadcaster, access } = this.#options;
-    const member = await members.known(tenantId, userId);
-    if (grant === null) members.forget(tenantId, userId);
-    // Also for a removed member: requests that have begun must not change anything any more.
-    if (member !== undefined) member.grant = grant ?? NO_ROLE;
+    const member = members.assign(tenantId, userId, grant);
     const role = grant === null ? { role: null } : roleFields(grant);
     broadcaster.announce(textFrame(serializeMemberUpdated({ userId, ...role })), { tenantId }, null);
     if (member === undefined) return;
@@ -47,9 +39,9 @@ export class RoleChanges {
    *
    * @param afterReply runs a function that may close the connection of the request
    */
-  async redefine(tenantId: string, role: RoleGrant, afterReply: (close: () => void) => void): Promise<void> {
+  redefine(tenantId: string, role: RoleGrant, afterReply: (close: () => void) => void): void {
     const { members, broadcaster, access } = this.#options;
-    await members.regrant(tenantId, role);
+    members.regrant(tenantId, role);
     const hasRole = (held: Membership) => held.tenantId === tenantId && held.member.grant.name === role.name;
     broadcaster.announceToEach(tenantId, (held) =>
       hasRole(held) ? textFrame(serializeMemberUpdated({ userId: held.userId, ...roleFields(role) })) : null,

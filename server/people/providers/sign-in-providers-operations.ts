@@ -1,7 +1,7 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { SignInProvider } from "../../../generated/gateway/types.ts";
 import { AUTH_PATH } from "../../../identity/protocol.ts";
-import type { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import type { MailDomains } from "../../platform/mail-domains.ts";
 import { mayManageOwners, requirePermission } from "../../request/authorize.ts";
 import type { Call } from "../../request/call.ts";
@@ -29,9 +29,9 @@ export interface SignInProvidersOptions {
 export class SignInProvidersOperations implements rest.SignInProvidersOperations<Call> {
   readonly #options: SignInProvidersOptions;
   /** Runs changes of the providers of a tenant one after the other. */
-  readonly #changes: SerialQueue;
+  readonly #changes: Queue;
 
-  constructor(options: SignInProvidersOptions, changes: SerialQueue) {
+  constructor(options: SignInProvidersOptions, changes: Queue) {
     this.#options = options;
     this.#changes = changes;
   }

@@ -1,7 +1,7 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { PERMISSIONS_OF, ROLE_DESCRIPTIONS, ROLES } from "../../../generated/gateway/permissions.ts";
 import type { Permission, RoleDefinition } from "../../../generated/gateway/types.ts";
-import type { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import { requirePermission } from "../../request/authorize.ts";
 import type { Call } from "../../request/call.ts";
 import { decodeCursor, encodeCursor } from "../../request/cursor.ts";
@@ -17,7 +17,7 @@ export interface RolesOptions {
   store: RoleStore;
   roleChanges: Pick<RoleChanges, "redefine">;
   /** Runs changes of the members and roles of a tenant one after the other. */
-  changes: SerialQueue;
+  changes: Queue;
 }
 
 /** Predefined roles never change. */
@@ -57,7 +57,7 @@ export class RolesOperations implements rest.RolesOperations<Call> {
         return { status: 201, headers: { location: `/api/v1/roles/${name}`, etag: etagOf(1) }, body: toView(stored) } as const;
       }
       // The caller may have the role.
-      await roleChanges.redefine(tenantId, customGrant(name, role.permissions), (close) => call.afterReply(close));
+      roleChanges.redefine(tenantId, customGrant(name, role.permissions), (close) => call.afterReply(close));
       return versioned(stored);
     });
   }

@@ -74,13 +74,14 @@ function step(index: OpenDatabase, registry: OpenDatabase, request: StepRequest,
       break;
     }
     const sessionId = source.slice(SESSIONS.length);
-    let progress = sessions.advance(source);
-    while (progress === "more" && hasTime()) progress = sessions.advance(source);
+    const isApplied = request.applied.includes(sessionId);
+    let progress = sessions.advance(source, isApplied);
+    while (progress === "more" && hasTime()) progress = sessions.advance(source, isApplied);
     hasAdvanced ||= progress !== "waiting";
     if (progress === "more") {
       hasMore = true;
       index.statement(DEFER).run(source);
-    } else if (progress === "behind" && !request.applied.includes(sessionId)) behind.push(sessionId);
+    } else if (progress === "behind" && !isApplied) behind.push(sessionId);
     else if (progress !== "waiting") finish(source);
   }
   writer.finish();

@@ -70,8 +70,8 @@ export class SessionIndexer {
     this.#options = options;
   }
 
-  /** Indexes the next changes of a session. */
-  advance(source: string): SessionProgress {
+  /** Indexes the next changes of a session. @param isApplied whether its database has just received all committed events */
+  advance(source: string, isApplied: boolean): SessionProgress {
     const { index, registry, writer, hasRoom } = this.#options;
     const sessionId = source.slice(SESSIONS.length);
     const row = registry.statement("SELECT * FROM sessions WHERE id = ?").get(sessionId) as SessionRow | undefined;
@@ -86,6 +86,8 @@ export class SessionIndexer {
       | undefined;
     const reading = this.#read(sessionId, known ?? 0);
     if (reading === null) return "done";
+    // In a cluster the database is a copy, which may be missing. Its messages would be removed, and then embedded again.
+    if (!isApplied && reading.lastSeq < (known ?? 0)) return "behind";
     const save = (seq: number) => index.statement("INSERT OR REPLACE INTO sessions VALUES (?, ?, ?)").run(source, seq, stamp);
     save(reading.keptSeq);
     if (writer.removeSome(source, reading.keptSeq + 1)) return "more";

@@ -1,9 +1,11 @@
 import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { toStorageError } from "../../../log/storage-error.ts";
 import type { BucketConfig } from "../../config/objects.ts";
-import { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Gateways } from "../../foundation/gateways.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import type { TenantGate } from "../../platform/tenant-gate.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { Layout } from "../../storage/layout.ts";
@@ -27,6 +29,7 @@ export interface ObjectsOptions {
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
   readonly bucket: BucketConfig | null;
+  readonly gateways: Pick<Gateways, "isCluster" | "queue">;
   readonly gate: Pick<TenantGate, "check" | "isActive">;
   /** Whether a file of the tenant, which may be deleted, has this content. */
   readonly isUsed: (tenantId: string, hash: string) => Promise<boolean>;
@@ -36,25 +39,27 @@ export interface ObjectsOptions {
 /**
  * Content of files, on the disk or in a bucket. With a bucket, objects from before are read from the disk until the sweep has moved them.
  *
- * An object is removed only under its lock, and only if no file has it and no upload is about to record one.
+ * An object is removed only under its lock, and only if no file has it and no upload is about to record one. In a cluster, an
+ * upload holds the locks until its files are recorded, because other gateways do not know of it.
  */
 export class Objects {
   readonly #options: ObjectsOptions;
   readonly #disk: DiskStore;
   #bucket: Promise<ObjectStore> | undefined;
   /** Writes and removals, by tenant and hash. */
-  readonly #locks = new SerialQueue();
+  readonly #locks: Queue;
   /** Uploads between storing their content and recording their files. */
   readonly #adding = new Set<{ readonly tenantId: string; readonly hashes: readonly string[]; readonly ended: Promise<void> }>();
 
   constructor(options: ObjectsOptions) {
     this.#options = options;
+    this.#locks = options.gateways.queue("objects");
     this.#disk = new DiskStore(options.layout);
   }
 
   /** Stores contents, and then records their files. Removes the contents again if the files are not recorded. */
   async add<T>(tenantId: string, contents: readonly LocalContent[], record: () => Promise<T>): Promise<T> {
-    const { gate } = this.#options;
+    const { gate, gateways } = this.#options;
     gate.check(tenantId);
     const { promise: ended, resolve } = Promise.withResolvers<void>();
     const adding = { tenantId, hashes: contents.map(({ hash }) => hash), ended };
@@ -62,12 +67,19 @@ export class Objects {
     this.#adding.add(adding);
     try {
       const store = await this.#store();
-      for (const { hash, path } of contents) {
-        await this.#locked(tenantId, hash, () => store.put(tenantId, hash, path));
-        stored.push(hash);
-      }
-      gate.check(tenantId);
-      const result = await record();
+      const putAndRecord = async () => {
+        for (const { hash, path } of contents) {
+          const put = () => store.put(tenantId, hash, path);
+          await (gateways.isCluster ? put() : this.#locked(tenantId, hash, put));
+          stored.push(hash);
+        }
+        gate.check(tenantId);
+        return record();
+      };
+      // All gateways take locks in the same order, so that none waits for one that waits for it.
+      const result = await (gateways.isCluster
+        ? this.#allLocked(tenantId, [...new Set(adding.hashes)].sort(), putAndRecord)
+        : putAndRecord());
       stored.length = 0;
       return result;
     } catch (error) {
@@ -171,15 +183,20 @@ export class Objects {
 
   #move(tenantId: string, hash: string, target: ObjectStore): Promise<void> {
     return this.#locked(tenantId, hash, async () => {
-      // The file may have been removed since the sweep began.
-      if (!(await this.#options.isUsed(tenantId, hash))) return;
-      await target.put(tenantId, hash, this.#options.layout.object(tenantId, hash));
+      const path = this.#options.layout.object(tenantId, hash);
+      // The file may have been removed since the sweep began, or moved by another gateway.
+      if (!existsSync(path) || !(await this.#options.isUsed(tenantId, hash))) return;
+      await target.put(tenantId, hash, path);
       await this.#disk.remove(tenantId, hash);
     });
   }
 
   #locked<T>(tenantId: string, hash: string, task: () => Promise<T>): Promise<T> {
     return this.#locks.run(`${tenantId}/${hash}`, task);
+  }
+
+  #allLocked<T>(tenantId: string, [first, ...rest]: readonly string[], task: () => Promise<T>): Promise<T> {
+    return first === undefined ? task() : this.#locked(tenantId, first, () => this.#allLocked(tenantId, rest, task));
   }
 
   #missing(tenantId: string, hash: string): GatewayError {
