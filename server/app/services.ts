@@ -105,11 +105,12 @@ export interface Services {
 
 export function createServices(core: Core, parts: SessionParts): Services {
   const { broadcaster, activity, credits, directory, list, provisions } = parts;
-  const { storage, gate, config, catalogue, verifier, observer, log, now } = core;
+  const { storage, gate, gateways, config, catalogue, verifier, observer, log, now } = core;
   const { warn } = observer;
   const isActive = (tenantId: string) => gate.isActive(tenantId);
-  const jobs = new JobRunner({ storage, warn, now, isActive, onAttempt: observer.job });
-  const readers = new JournalReaders({ storage, warn, isActive });
+  const jobs = new JobRunner({ storage, gateways, warn, now, isActive, onAttempt: observer.job });
+  const hasClients = (tenantId: string) => broadcaster.members(tenantId).size > 0;
+  const readers = new JournalReaders({ storage, gateways, warn, isActive, hasClients });
   const access = new OpenAccess(now, gate);
   const platform = new GatewayDatabase(storage);
   const operators = new OperatorAuthority({

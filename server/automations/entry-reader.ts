@@ -35,8 +35,8 @@ const FIND_CAUSE = `
 export function entryReader(options: EntryReaderOptions): ReaderDefinition {
   return {
     name: "automations",
+    announce: (tenantId, entries) => announceRuns(options, tenantId, entries),
     async read(tenantId, entries) {
-      await announceRuns(options, tenantId, entries);
       const automations = await options.automations.withEvents(tenantId);
       const statements: Statement[] = [];
       for (const automation of automations) {

@@ -1,14 +1,18 @@
 import { randomUUID } from "node:crypto";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import type { Change } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { type JobDefinition, JobError, LaterError } from "./job.ts";
 import { newsOf } from "./job-news.ts";
-import { nextJob, RUNNING, reviveJob, type TakenJob, takeJobs, takeOver } from "./job-store.ts";
+import { endsAttempt, nextJob, postponeJob, RUNNING, reviveJob, type TakenJob, takeJobs, takeOver } from "./job-store.ts";
 import { type AttemptResult, RunningJob, type RunningJobOptions } from "./running-job.ts";
+import { SharedJobs } from "./shared-jobs.ts";
 import { TenantJobs } from "./tenant-jobs.ts";
 
 export interface JobRunnerOptions {
   readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "onChange">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
   /** Logs a failure that is not reported to a client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
   /** Returns the time in Unix milliseconds. */
@@ -35,12 +39,15 @@ interface Pool {
 const TAKE_AGAIN_MS = 1000;
 /** Time that running jobs have to end when the gateway shuts down, in ms. The next start repeats those that do not. */
 const SHUTDOWN_MS = 2000;
+const MOVED = "The job moves to another gateway.";
 
-/** Runs the jobs of all tenants. */
+/** Runs the jobs of all tenants. In a cluster, each attempt runs on the gateway whose transaction has taken it. */
 export class JobRunner {
   readonly #options: JobRunnerOptions;
-  /** Distinguishes the jobs of this process from those of earlier ones. */
-  readonly #id = randomUUID();
+  /** Distinguishes the jobs of this process from those of others. */
+  readonly #id: string;
+  /** Null if the gateway is alone. */
+  readonly #shared: SharedJobs | null;
   readonly #definitions = new Map<string, JobDefinition<never>>();
   readonly #tenants = new Map<string, TenantJobs>();
   readonly #pools: readonly Pool[] = [
@@ -52,11 +59,17 @@ export class JobRunner {
   readonly #running = new Map<Promise<void>, string>();
   readonly #forget: () => void;
   #takes = 0;
+  #takesJobs = true;
   #isClosing = false;
   #isOver = false;
 
   constructor(options: JobRunnerOptions) {
+    const { gateways = ALONE } = options;
     this.#options = options;
+    this.#id = gateways.isCluster ? gateways.id : randomUUID();
+    this.#shared = gateways.isCluster ? new SharedJobs({ ...options, gateways }) : null;
+    gateways.onGone(() => void this.openAll([...this.#tenants.keys()].filter((tenantId) => this.#isActive(tenantId))));
+    gateways.onDrain(() => this.#drain());
     this.#forget = options.storage.onChange((change) => this.#onChange(change));
   }
 
@@ -73,6 +86,7 @@ export class JobRunner {
   /** Opens tenants one after the other. Logs failures. */
   async openAll(tenantIds: readonly string[]): Promise<void> {
     for (const tenantId of tenantIds) {
+      if (this.#isClosing) return;
       await this.openTenant(tenantId).catch((error: unknown) => {
         if (!this.#isClosing) this.#options.warn(tenantId, "", "starting the jobs of a tenant failed", error);
       });
@@ -81,7 +95,13 @@ export class JobRunner {
 
   /** Runs the jobs of a tenant from now on, beginning with those that an earlier process has not ended. */
   async openTenant(tenantId: string): Promise<void> {
-    await this.#options.storage.transact({ kind: "registry", tenantId }, [takeOver(this.#id, this.#options.now())]);
+    const { storage, now } = this.#options;
+    if (this.#shared === null) await storage.transact({ kind: "registry", tenantId }, [takeOver(this.#id, now())]);
+    else {
+      // Known from now on, so that a gateway that goes meanwhile is not missed.
+      this.#tenantOf(tenantId);
+      await this.#shared.freeOrphans(tenantId);
+    }
     this.#tenantOf(tenantId).expect(0);
   }
 
@@ -98,9 +118,26 @@ export class JobRunner {
     await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
   }
 
-  /** Interrupts all jobs. They run again after the next start. */
+  /** Takes no more jobs. Those that wait for agents, which can take hours, are left to other gateways at once; the rest run to their end. */
+  async #drain(): Promise<void> {
+    this.#takesJobs = false;
+    const reason = new LaterError(this.#options.now(), MOVED);
+    for (const { running } of this.#tenants.values()) {
+      for (const job of running.values()) if (this.definition(job.type)?.waitsFor === "agents") job.abort(reason);
+    }
+    await this.#whenIdle();
+  }
+
+  /** Resolves when the attempts have ended that run or are being taken. */
+  async #whenIdle(): Promise<void> {
+    await Promise.all([...this.#tenants.values()].map(({ taking }) => taking));
+    await Promise.all(this.#running.keys());
+  }
+
+  /** Interrupts all jobs. They run again on another gateway, or after the next start. */
   async close(): Promise<void> {
     this.#isClosing = true;
+    this.#takesJobs = false;
     this.#forget();
     const reason = new LaterError(this.#options.now(), "The gateway was restarted.");
     for (const tenant of this.#tenants.values()) {
@@ -111,13 +148,15 @@ export class JobRunner {
     const late = new Promise((resolve) => {
       timer = setTimeout(resolve, SHUTDOWN_MS);
     });
-    await Promise.race([Promise.all(this.#running.keys()), late]);
+    await Promise.race([this.#whenIdle(), late]);
     clearTimeout(timer);
     this.#isOver = true;
   }
 
   #onChange({ database, statements }: Change): void {
     if (database.kind !== "registry") return;
+    // The gateway that has ended an attempt may have no room for what follows from it, or take no more jobs.
+    if (this.#shared !== null && statements.some(endsAttempt)) this.#tenants.get(database.tenantId)?.expect(0);
     const news = newsOf(statements);
     if (news === null) return;
     // The registry of a tenant that could not be opened at the start may have been repaired since.
@@ -125,6 +164,10 @@ export class JobRunner {
     const tenant = this.#tenantOf(database.tenantId);
     if (news.mayCancel) void this.#abortCancelled(tenant);
     tenant.expect(news.at);
+  }
+
+  #isActive(tenantId: string): boolean {
+    return this.#options.isActive?.(tenantId) ?? true;
   }
 
   #tenantOf(tenantId: string): TenantJobs {
@@ -147,7 +190,7 @@ export class JobRunner {
     const ids = JSON.stringify(before.map(([id]) => id));
     try {
       const running = new Set(
-        (await storage.query<{ id: string }>({ kind: "registry", tenantId: tenant.id }, RUNNING, [ids])).map(({ id }) => id),
+        (await storage.query<{ id: string }>({ kind: "registry", tenantId: tenant.id }, RUNNING, [ids, this.#id])).map(({ id }) => id),
       );
       for (const [id, job] of before) if (!running.has(id)) job.abort(new JobError("The job was cancelled."));
     } catch (error) {
@@ -157,21 +200,42 @@ export class JobRunner {
 
   /** Takes due jobs of all tenants for which there is room. */
   #takeDue(): void {
-    if (this.#isClosing) return;
+    if (!this.#takesJobs) return;
     for (const [index, pool] of this.#pools.entries()) {
       for (const tenant of pool.due) {
         if (pool.used >= pool.total) break;
         if (tenant.isTaking || (tenant.used[index] ?? 0) >= pool.perTenant) continue;
         for (const { due } of this.#pools) due.delete(tenant);
-        if (this.#options.isActive?.(tenant.id) ?? true) tenant.taking = this.#take(tenant);
+        if (!this.#isActive(tenant.id)) continue;
+        tenant.taking = this.#shared === null ? this.#take(tenant) : this.#takeShare(tenant, this.#shared);
       }
     }
   }
 
-  /** Takes due jobs of a tenant, at most as many as there is room for in each pool. */
-  async #take(tenant: TenantJobs): Promise<void> {
-    const { storage, now, warn } = this.#options;
-    const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(total - used, perTenant - (tenant.used[pool] ?? 0)));
+  /** Takes this gateway's part of the due jobs of a tenant. */
+  async #takeShare(tenant: TenantJobs, shared: SharedJobs): Promise<void> {
+    tenant.isTaking = true;
+    try {
+      const { count, next } = await shared.share(tenant.id, this.#running.size);
+      if (count > 0 && this.#takesJobs && this.#isActive(tenant.id)) return await this.#take(tenant, count);
+      if (next !== null) tenant.expect(next);
+    } catch (error) {
+      this.#takeAgain(tenant, error);
+    }
+    tenant.isTaking = false;
+    this.#takeDue();
+  }
+
+  #takeAgain(tenant: TenantJobs, error: unknown): void {
+    if (this.#isClosing) return;
+    this.#options.warn(tenant.id, "", "taking jobs failed", error);
+    tenant.expect(this.#options.now() + TAKE_AGAIN_MS);
+  }
+
+  /** Takes due jobs of a tenant: in each pool as many as there is room for, and no more than `most`. */
+  async #take(tenant: TenantJobs, most = Number.POSITIVE_INFINITY): Promise<void> {
+    const { storage, now } = this.#options;
+    const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(most, total - used, perTenant - (tenant.used[pool] ?? 0)));
     const owner = `${this.#id}.${++this.#takes}`;
     const time = now();
     const waiting = [...this.#definitions.values()].filter(({ waitsFor }) => waitsFor !== undefined);
@@ -189,8 +253,12 @@ export class JobRunner {
         registry,
         statements,
       );
-      // The next start takes over what was taken.
-      if (this.#isClosing) return;
+      if (!this.#takesJobs) {
+        const returned = taken.flat().map(({ id }) => postponeJob(id, owner, MOVED, time));
+        // Without their conditions, because one of them may have been cancelled.
+        if (returned.length > 0) await storage.transact(registry, returned.map(({ sql, params }) => ({ sql, params })));
+        return;
+      }
       for (const [pool, jobs] of taken.entries()) {
         left[pool] = (left[pool] ?? 0) - jobs.length;
         for (const job of jobs.sort(byPriority)) this.#start(tenant, pool, job, owner);
@@ -199,9 +267,7 @@ export class JobRunner {
       for (const [pool, { due }] of this.#pools.entries()) if (left[pool] === 0) due.add(tenant);
       if (next.at !== null) tenant.expect(next.at);
     } catch (error) {
-      if (this.#isClosing) return;
-      warn(tenant.id, "", "taking jobs failed", error);
-      tenant.expect(now() + TAKE_AGAIN_MS);
+      this.#takeAgain(tenant, error);
     }
     tenant.isTaking = false;
     for (const [pool, free] of left.entries()) this.#reserve(tenant, pool, -free);

@@ -66,17 +66,30 @@ const NEXT = `
     SELECT (SELECT min(run_at) FROM jobs WHERE priority = column1 AND run_at > ?) AS at FROM (VALUES (0), (1), (2))
     UNION ALL SELECT min(revive_at) FROM jobs WHERE revive_at IS NOT NULL)`;
 
-/** Reads which of some jobs are running. */
-export const RUNNING = "SELECT id FROM jobs WHERE id IN (SELECT value FROM json_each(?)) AND owner IS NOT NULL";
+/** Counts due jobs up to a number that exceeds the room of any gateway. */
+const PEEK = `
+  SELECT (SELECT count(*) FROM (SELECT 1 FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? LIMIT 1000)) AS due, (${NEXT}) AS at`;
+
+/** Process that has taken a job: the column `owner` without the number of the query. */
+const RUNNER = "substr(owner, 1, instr(owner, '.') - 1)";
+
+/** Reads which of some jobs a process is running. */
+export const RUNNING = `SELECT id FROM jobs WHERE id IN (SELECT value FROM json_each(?)) AND ${RUNNER} = ?`;
+
+/** Reads the processes that have taken jobs and not ended them. */
+export const RUNNERS = `SELECT DISTINCT ${RUNNER} AS runner FROM jobs WHERE ended_at IS NULL AND owner IS NOT NULL`;
 
 /** Time after which the end of the process is no fault of a job, in ms. */
 const SUSPICIOUS_MS = 60_000;
-const TAKE_OVER = `
+const free = (operator: "=" | "<>") => `
   UPDATE jobs SET state = 'queued', owner = NULL, attempt = attempt - (started_at < ?),
     run_at = ? + CASE WHEN started_at < ? OR attempt < 4 THEN 0 ELSE min(5000 << (attempt - 4), 3600000) END
-  WHERE owner IS NOT NULL AND substr(owner, 1, length(?)) <> ?`;
+  WHERE owner IS NOT NULL AND ${RUNNER} ${operator} ?`;
+const FREE_OF_RUNNER = free("=");
+const FREE_OF_OTHERS = free("<>");
 
 const OWNED = "WHERE id = ? AND owner = ?";
+const REPORT = `UPDATE jobs SET progress = ?, message = ? ${OWNED}`;
 
 /** Returns the statements that let a dead job run again, if one is due. */
 export function reviveJob(now: number): Statement[] {
@@ -89,6 +102,11 @@ export function reviveJob(now: number): Statement[] {
 /** Returns the query for the time at which the next job is due after a time, in the column `at`. */
 export function nextJob(now: number): Statement {
   return { sql: NEXT, params: [now] };
+}
+
+/** Like `nextJob`, with the number of jobs that are due in the column `due`. */
+export function peekJobs(now: number): Statement {
+  return { sql: PEEK, params: [now, now] };
 }
 
 /** Returns the statement that takes due jobs, by priority, and returns their rows. `types` lists the types to take or to leave. */
@@ -110,7 +128,17 @@ export function takeJobs(
  * so that the gateway can do its other work.
  */
 export function takeOver(runner: string, now: number): Statement {
-  return { sql: TAKE_OVER, params: [now - SUSPICIOUS_MS, now, now - SUSPICIOUS_MS, runner, runner] };
+  return { sql: FREE_OF_OTHERS, params: [now - SUSPICIOUS_MS, now, now - SUSPICIOUS_MS, runner] };
+}
+
+/** Like `takeOver`, for the jobs of one process that has ended. */
+export function freeJobs(runner: string, now: number): Statement {
+  return { ...takeOver(runner, now), sql: FREE_OF_RUNNER };
+}
+
+/** Returns whether a statement ends attempts. Their jobs, or the next ones of their lanes, may be due then. */
+export function endsAttempt({ sql }: Statement): boolean {
+  return sql === FREE_OF_RUNNER || (sql.endsWith(OWNED) && sql !== REPORT);
 }
 
 /** Returns the statement that ends a job. It fails if the job was cancelled. */
@@ -151,5 +179,5 @@ export function buryJob(id: string, owner: string, error: string, now: number, r
 
 /** Returns the statement that stores the progress of a job. */
 export function reportProgress(id: string, owner: string, progress: number, message: string | null): Statement {
-  return { sql: `UPDATE jobs SET progress = ?, message = ? ${OWNED}`, params: [progress, message, id, owner] };
+  return { sql: REPORT, params: [progress, message, id, owner] };
 }

@@ -1,5 +1,9 @@
+import { StorageError } from "../../log/storage-error.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
+import { isResponsible } from "../foundation/responsible.ts";
+import { SerialQueue } from "../foundation/serial-queue.ts";
 import type { StoredEntry } from "../storage/journal-entry.ts";
-import type { Statement } from "../storage/requests.ts";
+import type { Change, Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 
 /** A part of the gateway that follows the journals of all tenants. */
@@ -13,10 +17,16 @@ export interface ReaderDefinition {
    * @param entries consecutive entries in their order, at most 200
    */
   read(tenantId: string, entries: readonly StoredEntry[]): Promise<readonly Statement[]> | readonly Statement[];
+  /** Tells the clients of this gateway about entries. In a cluster, one gateway calls `read`, and each one with clients of the tenant this. */
+  announce?(tenantId: string, entries: readonly StoredEntry[]): Promise<void>;
 }
 
 export interface JournalReadersOptions {
-  readonly storage: Pick<Storage, "transact" | "query" | "onEntries">;
+  readonly storage: Pick<Storage, "transact" | "query" | "onEntries" | "onChange">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
+  /** Whether clients of a tenant are connected to this gateway. True by default. */
+  readonly hasClients?: (tenantId: string) => boolean;
   /** Logs a failure that is not reported to a client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
   /** Whether the journal of a tenant may be read. True by default. */
@@ -46,20 +56,30 @@ const UNREAD = `
 const MOVE = `
   INSERT INTO journal_readers (name, sequence) VALUES (?, ?)
   ON CONFLICT DO UPDATE SET sequence = excluded.sequence WHERE sequence = ?`;
+const READ = "SELECT * FROM journal WHERE sequence > ? AND sequence <= ? ORDER BY sequence";
 
-/** Calls the readers of journals whenever there are new entries. */
+/** Calls the readers of journals whenever there are new entries. In a cluster, the journals of the tenants are divided among the gateways. */
 export class JournalReaders {
   readonly #options: JournalReadersOptions;
   readonly #definitions: ReaderDefinition[] = [];
   readonly #readings = new Map<string, Reading>();
   /** Readers that are running, with their tenant. */
   readonly #running = new Map<Promise<void>, string>();
-  readonly #forget: () => void;
+  readonly #gateways: Gateways;
+  /** Tenants whose journals this gateway has left to another one. */
+  readonly #skipped = new Set<string>();
+  readonly #announcements = new SerialQueue();
+  readonly #forget: (() => void)[];
   #isClosing = false;
 
   constructor(options: JournalReadersOptions) {
     this.#options = options;
-    this.#forget = options.storage.onEntries((tenantId) => this.openTenant(tenantId));
+    const { storage, gateways = ALONE } = options;
+    this.#gateways = gateways;
+    this.#forget = [storage.onEntries((tenantId) => this.openTenant(tenantId))];
+    if (!gateways.isCluster) return;
+    this.#forget.push(storage.onChange((change) => this.#onChange(change)));
+    gateways.onGone(() => this.#reconsider());
   }
 
   /** Names of all readers. */
@@ -74,7 +94,8 @@ export class JournalReaders {
 
   /** Lets the readers continue where they stopped in the journal of a tenant. */
   openTenant(tenantId: string): void {
-    for (const definition of this.#definitions) this.#wake(tenantId, definition);
+    if (isResponsible(this.#gateways, tenantId)) for (const definition of this.#definitions) this.#wake(tenantId, definition);
+    else this.#skipped.add(tenantId);
   }
 
   /** Waits for the readers of a tenant that is no longer active. They continue after `openTenant`. */
@@ -85,9 +106,31 @@ export class JournalReaders {
   /** Waits for the readers that are running, and calls none anymore. */
   async close(): Promise<void> {
     this.#isClosing = true;
-    this.#forget();
+    for (const forget of this.#forget) forget();
     for (const { timer } of this.#readings.values()) clearTimeout(timer);
     await Promise.all(this.#running.keys());
+  }
+
+  /** Reads the journals that have fallen to this gateway. */
+  #reconsider(): void {
+    const tenantIds = [...this.#skipped];
+    this.#skipped.clear();
+    for (const tenantId of tenantIds) this.openTenant(tenantId);
+  }
+
+  /** Announces the entries that a reader on any gateway has read. */
+  #onChange({ database, statements: [first] }: Change): void {
+    if (database.kind !== "registry" || first?.sql !== MOVE) return;
+    const { storage, hasClients, warn } = this.#options;
+    const { tenantId } = database;
+    const [name, until, after] = first.params as [string, number, number];
+    const announce = this.#definitions.find((definition) => definition.name === name)?.announce;
+    if (announce === undefined || hasClients?.(tenantId) === false) return;
+    const announcing = this.#announcements
+      .run(`${name} ${tenantId}`, async () => announce(tenantId, await storage.query<StoredEntry>(database, READ, [after, until])))
+      .catch((error: unknown) => warn(tenantId, "", `announcing the journal for ${name} failed`, error))
+      .finally(() => this.#running.delete(announcing));
+    this.#running.set(announcing, tenantId);
   }
 
   #wake(tenantId: string, definition: ReaderDefinition): void {
@@ -127,15 +170,24 @@ export class JournalReaders {
     }
   }
 
-  /** Passes the next entries to a reader. Returns their number. */
-  async #readNext(tenantId: string, { name, read }: ReaderDefinition): Promise<number> {
+  /** Passes the next entries to a reader. Returns their number; `BATCH` if there may be more. */
+  async #readNext(tenantId: string, { name, read, announce }: ReaderDefinition): Promise<number> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
     const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name]);
     const last = entries.at(-1);
     if (last === undefined) return 0;
+    if (!this.#gateways.isCluster) await announce?.(tenantId, entries);
     const statements = await read(tenantId, entries);
-    await storage.transact(registry, [{ sql: MOVE, params: [name, last.sequence, last.read_until], expectChanges: 1 }, ...statements]);
+    try {
+      await storage.transact(registry, [{ sql: MOVE, params: [name, last.sequence, last.read_until], expectChanges: 1 }, ...statements]);
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name]);
+      if (next?.read_until === last.read_until) throw error;
+      // Another gateway has read them while the journal moved. It may have read fewer.
+      return BATCH;
+    }
     return entries.length;
   }
 }

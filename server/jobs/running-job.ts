@@ -66,6 +66,11 @@ export class RunningJob {
     }
   }
 
+  /** Type of the job. */
+  get type(): string {
+    return this.#options.taken.type;
+  }
+
   /** Asks the handler to end. */
   abort(reason: Error): void {
     this.#controller.abort(reason);
