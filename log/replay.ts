@@ -31,6 +31,9 @@ export interface ReplaySink {
   synced(seq: number): void;
 }
 
+/** The part of a log that a replay uses. */
+export type ReplayedLog = Pick<Log, "id" | "committedSeq">;
+
 /** Response to a cursor. */
 export interface ReplayPlan {
   resume: "live" | "continued" | "reset";
@@ -63,7 +66,7 @@ export function planReplay(cursor: { afterSeq?: number; epoch?: string }, log: {
 export class Replay {
   readonly #source: EventSource;
   readonly #sink: ReplaySink;
-  readonly #log: Log;
+  readonly #log: ReplayedLog;
   /** Sequence number of the last event written. */
   #position: number;
   #buffered: Committed[] | null = [];
@@ -71,7 +74,7 @@ export class Replay {
   #overflowed = false;
   #cancelled = false;
 
-  constructor(source: EventSource, sink: ReplaySink, log: Log, afterSeq: number) {
+  constructor(source: EventSource, sink: ReplaySink, log: ReplayedLog, afterSeq: number) {
     this.#source = source;
     this.#sink = sink;
     this.#log = log;

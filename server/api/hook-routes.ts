@@ -11,7 +11,7 @@ const BODY_BYTES = 1_048_576;
 
 /** Receivers of the requests that other services send. */
 export interface HookReceivers {
-  readonly integrations: Pick<IntegrationsService, "find">;
+  readonly integrations: Pick<IntegrationsService, "find" | "receive">;
   readonly automationWebhooks: Pick<WebhookReceiver, "receive">;
   readonly gate: Pick<TenantGate, "check">;
 }
@@ -39,7 +39,6 @@ export function addHookRoutes(app: FastifyInstance, { integrations, automationWe
 
 /** @throws GatewayError NOT_FOUND */
 function receiverOf(integrations: HookReceivers["integrations"], name: string): NonNullable<Integration["receive"]> {
-  const integration = integrations.find(name);
-  if (integration.receive === undefined) throw nothingHere();
-  return integration.receive.bind(integration);
+  if (integrations.find(name).receive === undefined) throw nothingHere();
+  return (tenantId, request) => integrations.receive(name, tenantId, request);
 }

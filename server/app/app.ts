@@ -6,6 +6,7 @@ import { Metrics } from "../observability/metrics.ts";
 import type { OpenAccess } from "../people/access/open-access.ts";
 import { writeFact } from "../platform/facts.ts";
 import { type CoreOptions, openCore } from "./core.ts";
+import { DailySweep } from "./daily-sweep.ts";
 import { createOperations } from "./handlers.ts";
 import { createServices } from "./services.ts";
 import { createSessionParts } from "./session-parts.ts";
@@ -19,9 +20,6 @@ export interface AppOptions extends Omit<CoreOptions, "metrics" | "now"> {
   /** Returns the time in Unix milliseconds; `Date.now` by default. */
   now?: () => number;
 }
-
-/** Interval at which deleted uploads and old entries of journals are removed, in ms. */
-const SWEEP_MS = 24 * 60 * 60 * 1000;
 
 /** A running gateway. */
 export interface App {
@@ -72,6 +70,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     // Last, because moving files to a bucket can take long.
     await services.uploadedFiles.sweepAll();
   };
+  const daily = new DailySweep({ gateways: core.gateways, platform: services.platform, sweep, now });
   // For commands on the same host.
   const facts = { publicUrl: identity?.publicUrl ?? null, process: `${process.pid} ${randomUUID()}` };
   for (const [name, value] of Object.entries(facts) as [keyof typeof facts, string | null][]) {
@@ -101,9 +100,9 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       }
     })
     .then(() => services.memberships.fill())
-    .then(sweep);
+    .then(() => daily.run());
   logged(opening);
-  const sweeping = setInterval(() => logged(sweep()), SWEEP_MS).unref();
+  const sweeping = setInterval(() => logged(daily.run()), daily.intervalMs).unref();
 
   return {
     address: listener.address,

@@ -11,12 +11,18 @@ import type { SessionParts } from "./session-parts.ts";
 export function addConversations(
   integrations: IntegrationsService,
   { storage, catalogue, config, log, now }: Core,
-  { directory, broadcaster }: SessionParts,
-  { members, sessions, turns, platform, configStore }: Pick<Services, "members" | "sessions" | "turns" | "platform" | "configStore">,
+  { owners, broadcaster }: SessionParts,
+  {
+    members,
+    sessions,
+    background,
+    platform,
+    configStore,
+  }: Pick<Services, "members" | "sessions" | "background" | "platform" | "configStore">,
 ): void {
   const { publicUrl, integrationNetworks } = config;
   const defaultAgent = async (tenantId: string, projectId: string) => (await projectDefaults(configStore, tenantId, projectId)).agentType;
-  const parts = { defaultAgent, storage, members, directory, broadcaster, sessions, turns, catalogue, integrations, publicUrl, log, now };
+  const parts = { defaultAgent, storage, members, owners, broadcaster, sessions, background, catalogue, integrations, publicUrl, log, now };
   const check = new SettingsCheck({ catalogue, members, platform, storage });
   integrations.add(new SlackIntegration(parts, check, integrationNetworks));
   integrations.add(new LinearIntegration(parts, check, integrationNetworks));

@@ -1,4 +1,5 @@
 import type { SessionRepository } from "../../generated/gateway/types.ts";
+import { isResponsible } from "../foundation/responsible.ts";
 import { GitProxy } from "../integrations/github/git-proxy.ts";
 import { GithubIntegration } from "../integrations/github/github-integration.ts";
 import { GithubRepositories } from "../integrations/github/github-repositories.ts";
@@ -19,13 +20,13 @@ export interface Integrations {
 
 /** @param changed see `GithubRepositoriesOptions` */
 export function createIntegrations(
-  { storage, config, observer: { warn }, now }: Core,
-  { directory, provisions }: SessionParts,
+  { storage, gateways, gate, config, observer: { warn }, now }: Core,
+  { directory, owners, provisions }: SessionParts,
   secrets: SealedSecrets,
   changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>,
 ): Integrations {
   const store = new IntegrationStore(storage, secrets);
-  const service = new IntegrationsService({ store, now, warn });
+  const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, warn });
   const github = new GithubIntegration(service, config.integrationNetworks);
   service.add(github);
   const proxy = new GitProxy({
@@ -35,7 +36,22 @@ export function createIntegrations(
     onRefused: (tenantId) => void service.failed(tenantId, github.name, "GitHub has rejected the token for a repository."),
   });
   const recordOf = async (tenantId: string, sessionId: string) => (await directory.find(tenantId, sessionId)).record;
-  const repositories = new GithubRepositories({ github, proxy, storage, recordOf, changed, warn });
+  const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => repositories.continueClone(tenantId, record));
+  const repositories = new GithubRepositories({
+    github,
+    proxy,
+    storage,
+    recordOf,
+    changed,
+    warn,
+    ...(gateways.isCluster && { continueOnOwner }),
+  });
+  gateways.onGone(() => {
+    const resumeAll = async () => {
+      for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await repositories.resume(tenantId);
+    };
+    resumeAll().catch((error: unknown) => warn("", "", "continuing with repositories failed", error));
+  });
   provisions.add((starting) => repositories.provide(starting));
   return { service, store, github, repositories };
 }

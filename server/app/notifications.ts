@@ -29,9 +29,11 @@ export interface Notifications {
 
 /** Time for which notifications are kept, in ms. */
 const KEPT_MS = 90 * 24 * 60 * 60 * 1000;
+/** Time for which the owner of a session may delay the notifications of a tenant, in ms. */
+const OWNER_MS = 5000;
 
 export function createNotifications(
-  { storage, config, observer: { warn }, log, now }: Core,
+  { storage, config, gateways, observer: { warn }, now }: Core,
   { broadcaster, directory }: SessionParts,
   {
     jobs,
@@ -39,8 +41,8 @@ export function createNotifications(
     members,
     platform,
     configStore,
-    turns,
-  }: Pick<Services, "jobs" | "readers" | "members" | "platform" | "configStore" | "turns">,
+    background: sessions,
+  }: Pick<Services, "jobs" | "readers" | "members" | "platform" | "configStore" | "background">,
   encryptionKeys: EncryptionKeys,
 ): Notifications {
   const { publicUrl, webhookNetworks, reminderMs } = config;
@@ -54,19 +56,30 @@ export function createNotifications(
     push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, warn }),
     webhook: new WebhookChannel({ settings, fetch, publicUrl, warn }),
   };
-  const delivery = new DeliveryService({ inbox, settings, channels, members, links, directory, now });
-  const reminders = new Reminders({ directory, members, delivery, patienceMs: reminderMs });
+  const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });
+  const reminders = new Reminders({ sessions, members, delivery, patienceMs: reminderMs });
   const feed = new InboxFeed(inbox, broadcaster);
-  const watch = new JournalWatch({ storage, members, broadcaster, settings, inbox, feed, delivery, reminders });
+  // If the owner does not answer at once, its subscribers have most likely missed the end of the turn.
+  const isWatchedElsewhere = async (tenantId: string, sessionId: string) =>
+    gateways.isCluster &&
+    sessions.summary({ tenantId, sessionId }, AbortSignal.timeout(OWNER_MS)).then(
+      ({ isWatched }) => isWatched,
+      () => false,
+    );
+  const watch = new JournalWatch({ storage, members, broadcaster, isWatchedElsewhere, settings, inbox, feed, delivery, reminders });
   delivery.defineJobs(jobs);
   jobs.defineJob(reminders.job);
-  readers.defineReader({ name: "notifications", read: (tenantId, entries) => watch.read(tenantId, entries) });
+  readers.defineReader({
+    name: "notifications",
+    read: (tenantId, entries) => watch.read(tenantId, entries),
+    announce: (tenantId, entries) => watch.announce(tenantId, entries),
+  });
   // The first start of the gateway creates them.
   pushKeys.get().catch((error: unknown) => warn("", "", "creating the keys for push messages failed", error));
   return {
     settings: new NotificationsOperations({ settings, channels, storage, pushKeys, now }),
     inbox: new InboxOperations(inbox, now),
-    answers: new Answers({ links, inbox, directory, members, turns, log }),
+    answers: new Answers({ links, inbox, directory, members, sessions }),
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) {
         const removing = inbox.removeBefore(tenantId, now() - KEPT_MS);

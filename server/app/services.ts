@@ -1,3 +1,4 @@
+import { AgentTurns } from "../automations/agent-turns.ts";
 import type { Automations } from "../automations/automations.ts";
 import { ConfigStore } from "../configuration/config-store.ts";
 import { ConfigurationService } from "../configuration/configuration-service.ts";
@@ -37,6 +38,7 @@ import { EncryptionKeys } from "../security/encryption-keys.ts";
 import { SealedSecrets } from "../security/sealed-secrets.ts";
 import { EventStreams } from "../sessions/event-streams.ts";
 import { HistoryService } from "../sessions/history/history-service.ts";
+import { type BackgroundSessions, backgroundSessions } from "../sessions/owners/background-sessions.ts";
 import { RestoreService } from "../sessions/restoring/restore-service.ts";
 import { SessionsService } from "../sessions/sessions-service.ts";
 import { TurnsService } from "../sessions/turns-service.ts";
@@ -86,6 +88,8 @@ export interface Services {
   configuration: ConfigurationService;
   sessions: SessionsService;
   turns: TurnsService;
+  background: BackgroundSessions;
+  agentTurns: AgentTurns;
   streams: EventStreams;
   history: HistoryService;
   files: FilesService;
@@ -173,8 +177,13 @@ export function createServices(core: Core, parts: SessionParts): Services {
   });
   core.gate.addPart(search);
   const turns = new TurnsService(sessions);
-  addConversations(integrations.service, core, parts, { members, sessions, turns, platform, configStore });
-  const notifications = createNotifications(core, parts, { jobs, readers, members, platform, configStore, turns }, encryptionKeys);
+  const memberOf = (tenantId: string, userId: string) => members.current(tenantId, userId);
+  const onBehalf = { owners: parts.owners, turns, broadcaster, memberOf, log };
+  const background = backgroundSessions(onBehalf);
+  const defaultAgent = async (tenantId: string, projectId: string) => (await projectDefaults(configStore, tenantId, projectId)).agentType;
+  const agentTurns = new AgentTurns({ ...onBehalf, sessions, background, gateways, storage, catalogue, defaultAgent });
+  addConversations(integrations.service, core, parts, { members, sessions, background, platform, configStore });
+  const notifications = createNotifications(core, parts, { jobs, readers, members, platform, configStore, background }, encryptionKeys);
   const files = new FilesService(storage);
   const roles = new RoleStore(storage);
   const providers = new ProviderStore(storage, secrets);
@@ -186,7 +195,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
   const autoJoin = new AutoJoin({ storage, members, index: memberships, roles, changes: memberChanges, onJoined, now });
   const rooms = createRooms(core, parts, { members, configStore });
-  const automations = createAutomations(core, parts, { jobs, readers, members, sessions, turns, configStore }, secrets);
+  const automations = createAutomations(core, parts, { jobs, readers, members, background, agentTurns }, secrets);
   return {
     jobs,
     readers,
@@ -212,6 +221,8 @@ export function createServices(core: Core, parts: SessionParts): Services {
     configuration,
     sessions,
     turns,
+    background,
+    agentTurns,
     streams: new EventStreams(broadcaster, storage.sessionEvents),
     history: new HistoryService(storage),
     files,
@@ -220,7 +231,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     skills,
     search,
     rooms,
-    roomAgents: createRoomAgents(core, parts, { rooms, jobs, members, sessions, turns }),
+    roomAgents: createRoomAgents(core, { rooms, jobs, members, agentTurns }),
     webhooks: createWebhooks(core, jobs, readers, secrets),
     automations,
     transfers: createTransfers(core, parts, { jobs, automations, configStore, members, roles, rooms, skills }),

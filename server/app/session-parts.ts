@@ -8,6 +8,7 @@ import { ActivityFeed } from "../sessions/activity/activity-feed.ts";
 import { Provisions } from "../sessions/agent/provisions.ts";
 import { AgentHosts } from "../sessions/hosting/agent-hosts.ts";
 import { Broadcaster } from "../sessions/log/broadcaster.ts";
+import { OwnerCalls } from "../sessions/owners/owner-calls.ts";
 import { SessionDirectory } from "../sessions/session-directory.ts";
 import { SessionList } from "../sessions/session-list.ts";
 import { Uploads } from "../uploads/uploads.ts";
@@ -22,6 +23,8 @@ export interface SessionParts {
   credits: CreditLedger;
   budgets: BudgetStore;
   directory: SessionDirectory;
+  /** Reaches sessions that other gateways own. */
+  owners: OwnerCalls;
   list: SessionList;
   activity: ActivityFeed;
   uploads: Uploads;
@@ -77,6 +80,7 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     warn: observer.warn,
     now,
   });
+  const owners = new OwnerCalls(directory, gateways);
   const list = new SessionList(storage, directory);
   const activity = new ActivityFeed({
     broadcaster,
@@ -84,5 +88,5 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     loaded: (tenantId, sessionId) => directory.loaded(tenantId, sessionId),
     recentSessions: async (tenantId, limit) => (await list.page(tenantId, { limit, includeArchived: false })).sessions,
   });
-  return { broadcaster, roomBroadcaster, eventLog, credits, budgets, directory, list, activity, uploads, provisions, hosts };
+  return { broadcaster, roomBroadcaster, eventLog, credits, budgets, directory, owners, list, activity, uploads, provisions, hosts };
 }

@@ -13,7 +13,7 @@ import type { Core } from "./core.ts";
 
 /** Creates the endpoints of webhooks, and what sends their deliveries. */
 export function createWebhooks(
-  { storage, config, now }: Core,
+  { storage, gateways, config, now }: Core,
   jobs: JobRunner,
   readers: JournalReaders,
   secrets: SealedSecrets,
@@ -22,7 +22,7 @@ export function createWebhooks(
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(networks), now });
-  const sender = new Deliveries({ storage, webhooks, deliveries, journal: new JournalReader(storage), client, now });
+  const sender = new Deliveries({ storage, gateways, webhooks, deliveries, journal: new JournalReader(storage), client, now });
   jobs.defineJob(sender.job);
   readers.defineReader(webhooksReader(webhooks, now));
   return new WebhooksOperations({ storage, webhooks, deliveries, sender, isPermitted: permittedHost(networks), now });

@@ -1,32 +1,25 @@
 import type { ErrorCode } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
-import { toScaled } from "../foundation/decimal.ts";
-import { LaterError } from "../jobs/job.ts";
-import type { Logger } from "../observability/logger.ts";
 import { requirePermission } from "../request/authorize.ts";
 import { Call } from "../request/call.ts";
-import { GatewayError } from "../request/gateway-error.ts";
 import type { Member } from "../request/membership.ts";
-import type { Broadcaster, Subscriber } from "../sessions/log/broadcaster.ts";
-import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { Subscriber } from "../sessions/log/broadcaster.ts";
+import { type BackgroundSessions, nullIfDeleted } from "../sessions/owners/background-sessions.ts";
+import type { OwnerCalls } from "../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../sessions/session-record.ts";
 import type { SessionRuntime } from "../sessions/session-runtime.ts";
 import type { SessionsService } from "../sessions/sessions-service.ts";
-import type { TurnsService } from "../sessions/turns-service.ts";
 import type { Statement } from "../storage/requests.ts";
-import type { Storage } from "../storage/storage.ts";
-import { type TurnEnd, TurnFollower } from "./turn-follower.ts";
+import { runLocalTurn } from "./local-turn.ts";
+import { RemoteTurns, type RemoteTurnsOptions } from "./remote-turns.ts";
 
-export interface AgentTurnsOptions {
+export interface AgentTurnsOptions extends RemoteTurnsOptions {
   readonly sessions: Pick<SessionsService, "createSession">;
-  readonly turns: Pick<TurnsService, "runTurn">;
-  readonly directory: Pick<SessionDirectory, "find">;
-  readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-  readonly storage: Pick<Storage, "applyJournal" | "query">;
+  readonly background: Pick<BackgroundSessions, "summary">;
+  readonly owners: Pick<OwnerCalls, "serve" | "reach">;
   readonly catalogue: Pick<AgentCatalogue, "defaultType">;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
-  readonly log: Logger;
 }
 
 /** A turn that the gateway runs for a member. */
@@ -47,8 +40,8 @@ export interface AgentTurn {
   };
   /** Returns the statements that store the ID of a new session. They are committed together with it, so that a repeated call can continue it. */
   readonly onCreated: (session: SessionRecord) => Statement[];
-  /** Called before the turn begins. */
-  readonly onAccepted: (sessionId: string, turnId: string) => Promise<void>;
+  /** Stores the IDs of session and turn before the turn begins. They are put in front of the parameters. */
+  readonly assignment?: Statement;
   /** ID by which the journal and the log identify the cause of the turn. */
   readonly correlationId: string;
   /** Maximum cost in credits; null if there is no limit. */
@@ -74,15 +67,15 @@ export interface AgentTurnResult {
 
 /** Number of times that a turn is started if the gateway is restarted while it runs. */
 const ATTEMPTS = 3;
-/** Number of decimal places of credits. */
-const PLACES = 6;
 
-/** Runs turns for members who are not connected, and waits for their end. */
+/** Runs turns for members who are not connected, and waits for their end, on whichever gateway their sessions are. */
 export class AgentTurns {
   readonly #options: AgentTurnsOptions;
+  readonly #remote: RemoteTurns;
 
   constructor(options: AgentTurnsOptions) {
     this.#options = options;
+    this.#remote = new RemoteTurns(options);
   }
 
   /**
@@ -94,57 +87,33 @@ export class AgentTurns {
   async run(turn: AgentTurn): Promise<AgentTurnResult> {
     turn.signal.throwIfAborted();
     requirePermission(turn.owner, "session:write");
-    const session = (await this.#known(turn)) ?? (await this.#create(turn));
+    const sessionId = (await this.#known(turn)) ?? (await this.#create(turn));
     for (let attempt = 1; ; attempt++) {
       const clientTurnId = attempt === 1 ? turn.clientTurnId : `${turn.clientTurnId}.${attempt}`;
-      const result = await this.#runOnce(session, { ...turn, clientTurnId });
+      const result = await this.#runOnce(sessionId, { ...turn, clientTurnId });
       const isInterrupted = result.error?.code === "GATEWAY_RESTARTED" || result.error?.code === "SHUTTING_DOWN";
       if (!isInterrupted || attempt === ATTEMPTS) return result;
     }
   }
 
-  async #runOnce(session: SessionRuntime, turn: AgentTurn): Promise<AgentTurnResult> {
-    const { broadcaster, storage } = this.#options;
-    const { signal, maxCost } = turn;
-    const sessionId = session.record.id;
-    const overspent = new AbortController();
-    const limit = maxCost === null ? null : toScaled(maxCost, PLACES);
-    let ownTurn = "";
-    const onSpent = (turnId: string, credits: string) => {
-      if (turnId !== ownTurn) return;
-      turn.onSpent?.(credits);
-      if (limit !== null && toScaled(credits, PLACES) > limit) overspent.abort();
-    };
-    const follower = new TurnFollower({ session, broadcaster, storage, onSpent });
-    try {
-      const { turnId, isRepeated } = await this.#begin(session, turn, (accepted) => {
-        ownTurn = accepted;
-      });
-      const end = await this.#end(session, follower, { turnId, isRepeated }, turn.owner, AbortSignal.any([signal, overspent.signal]));
-      if (end === null) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId });
-      const result = { sessionId, turnId, ...resultOf(end) };
-      if (!overspent.signal.aborted || result.outcome === "completed") return result;
-      const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
-      return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
-    } finally {
-      follower.close();
-    }
+  #runOnce(sessionId: string, turn: AgentTurn): Promise<AgentTurnResult> {
+    return this.#options.owners.reach(
+      { tenantId: turn.owner.tenantId, sessionId },
+      turn.signal,
+      (session) => runLocalTurn(this.#options, session, turn),
+      (owner) => this.#remote.run(owner, sessionId, turn),
+    );
   }
 
-  /** Returns the session to continue; null if there is none, or if it was archived or deleted. */
-  async #known({ sessionId, owner }: AgentTurn): Promise<SessionRuntime | null> {
+  /** Returns the ID of the session to continue; null if there is none, or if it was archived or deleted. */
+  async #known({ sessionId, owner: { tenantId } }: AgentTurn): Promise<string | null> {
     if (sessionId === null) return null;
-    try {
-      const session = await this.#options.directory.find(owner.tenantId, sessionId);
-      return session.record.archived ? null : session;
-    } catch (error) {
-      if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") return null;
-      throw error;
-    }
+    const summary = await this.#options.background.summary({ tenantId, sessionId }).catch(nullIfDeleted);
+    return summary === null || summary.isArchived ? null : sessionId;
   }
 
-  async #create({ owner, newSession, onCreated, correlationId }: AgentTurn): Promise<SessionRuntime> {
-    const { sessions, directory, catalogue, defaultAgent } = this.#options;
+  async #create({ owner, newSession, onCreated, correlationId }: AgentTurn): Promise<string> {
+    const { sessions, catalogue, defaultAgent, log } = this.#options;
     requirePermission(owner, "session:create");
     const { name, projectId, metadata } = newSession;
     const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(owner.tenantId, projectId));
@@ -156,64 +125,8 @@ export class AgentTurns {
       metadata: { ...metadata },
       ...(projectId === undefined ? {} : { projectId }),
     } as const;
-    const { session } = await sessions.createSession(message, this.#call(owner, null, correlationId), undefined, onCreated);
-    return directory.find(owner.tenantId, session.id);
+    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: owner, session: null, correlationId, log: () => log });
+    const { session } = await sessions.createSession(message, call, undefined, onCreated);
+    return session.id;
   }
-
-  /** @param onTurn called with the ID of the turn before it begins */
-  async #begin(session: SessionRuntime, turn: AgentTurn, onTurn: (turnId: string) => void) {
-    const { owner, prompt, clientTurnId, correlationId, onAccepted } = turn;
-    const sessionId = session.record.id;
-    const call = this.#call(owner, session, correlationId);
-    const message = { type: "run_turn", sessionId, text: prompt, clientTurnId, whenBusy: "queue" } as const;
-    const { turnId, duplicate = false } = await this.#options.turns.runTurn(message, call);
-    onTurn(turnId);
-    try {
-      await onAccepted(sessionId, turnId);
-    } finally {
-      // The turn begins.
-      call.replied();
-    }
-    return { turnId, isRepeated: duplicate };
-  }
-
-  /** Waits for the end of a turn, and stops it when the signal is aborted. */
-  async #end(
-    session: SessionRuntime,
-    follower: TurnFollower,
-    { turnId, isRepeated }: { turnId: string; isRepeated: boolean },
-    { userId }: Member,
-    signal: AbortSignal,
-  ): Promise<TurnEnd | null> {
-    try {
-      return await follower.end(turnId, isRepeated, signal);
-    } catch (error) {
-      if (!signal.aborted || signal.reason instanceof LaterError) throw error;
-    }
-    await stopTurn(session, turnId, userId);
-    return follower.end(turnId, false, new AbortController().signal);
-  }
-
-  #call(membership: Member, session: SessionRuntime | null, correlationId: string): Call<SessionRuntime, Subscriber> {
-    const { log } = this.#options;
-    return Call.forMember<SessionRuntime, Subscriber>({
-      membership,
-      session,
-      correlationId,
-      log: () => log,
-    });
-  }
-}
-
-/** Stops a turn, or withdraws it if it is queued. Does nothing if it has ended or is being stopped. */
-export async function stopTurn(session: SessionRuntime, turnId: string, userId: string): Promise<void> {
-  if (session.queue.positionOf(turnId) > 0) await session.queue.withdraw(turnId, userId);
-  else if (session.state.active?.turn.turnId === turnId && session.state.active.phase !== "stopping") await session.stop(userId);
-}
-
-function resultOf(end: TurnEnd): Omit<AgentTurnResult, "sessionId" | "turnId"> {
-  const cost = end.usage?.credits ?? null;
-  if (end.type === "turn_complete") return { outcome: "completed", text: end.finalText, cost, error: null };
-  if (end.type === "turn_stopped") return { outcome: "stopped", text: end.partialText, cost, error: null };
-  return { outcome: "failed", text: "", cost, error: { code: end.code, message: end.message } };
 }

@@ -1,8 +1,8 @@
+import { stopTurn } from "../sessions/owners/background-sessions.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { Origin } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
-import { stopTurn } from "./agent-turns.ts";
 import { type AutomationStore, pauseAutomation, plan, timetableOf } from "./automation-store.ts";
 import { WITHOUT_OWNER } from "./run-job.ts";
 import { cancelRun, type RunStore } from "./run-store.ts";

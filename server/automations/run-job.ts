@@ -58,15 +58,13 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
 
 /** Runs the turn of a run without steps. @throws LaterError if the run has to be continued later */
 async function work(
-  { storage, agents, now }: RunJobOptions,
+  { agents, now }: RunJobOptions,
   run: StoredRun & { startedAt: number },
   automation: StoredAutomation,
   owner: Member,
   signal: AbortSignal,
 ): Promise<RunEnd> {
   const { prompt = "", agentType, projectId, session, timeoutMinutes, maxCost, report } = run.definition;
-  const { tenantId } = owner;
-  const registry = { kind: "registry", tenantId } as const;
   const deadline = run.startedAt + timeoutMinutes * MINUTE_MS;
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(), Math.max(0, deadline - now()));
@@ -91,10 +89,7 @@ async function work(
         { sql: "UPDATE automation_runs SET session_id = ? WHERE id = ?", params: [id, run.id] },
         ...(isOwn ? [{ sql: "UPDATE automations SET session_id = ? WHERE id = ?", params: [id, automation.id] }] : []),
       ],
-      onAccepted: async (sessionId, turnId) => {
-        const sql = "UPDATE automation_runs SET session_id = ?, turn_id = ? WHERE id = ?";
-        await storage.transact(registry, [{ sql, params: [sessionId, turnId, run.id] }]);
-      },
+      assignment: { sql: "UPDATE automation_runs SET session_id = ?, turn_id = ? WHERE id = ?", params: [run.id] },
       correlationId: run.id,
       maxCost: maxCost ?? null,
       signal: AbortSignal.any([signal, timeout.signal]),

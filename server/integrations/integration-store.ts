@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { SCALARS } from "../../generated/gateway/scalars.ts";
 import type { SealedSecrets } from "../security/sealed-secrets.ts";
 import { journalEntry, type Origin } from "../storage/journal-entry.ts";
 import type { SqlValue } from "../storage/requests.ts";
@@ -32,6 +34,14 @@ interface Row extends Record<string, SqlValue> {
   version: number;
 }
 
+const TENANT_ID = new RegExp(SCALARS.TenantId.pattern);
+const WRITE = `
+  INSERT INTO integrations (name, settings, secrets, account, connected_by, connected_at, version) VALUES (?, ?, ?, ?, ?, ?, ?)
+  ON CONFLICT DO UPDATE SET settings = excluded.settings, secrets = excluded.secrets, account = excluded.account,
+    connected_by = excluded.connected_by, connected_at = excluded.connected_at, failure = NULL, failed_at = NULL,
+    version = max(version + 1, excluded.version)`;
+const DELETE = "DELETE FROM integrations WHERE name = ?";
+
 /** Reads and writes the connections of a tenant to other services. */
 export class IntegrationStore {
   readonly #storage: Storage;
@@ -52,6 +62,20 @@ export class IntegrationStore {
     return rows.map(fromRow)[0] ?? null;
   }
 
+  /** Like `read`, for a tenant that may not exist. */
+  async find(tenantId: string, name: string): Promise<StoredConnection | null> {
+    const isKnown = TENANT_ID.test(tenantId) && existsSync(this.#storage.layout.registry(tenantId));
+    return isKnown ? this.read(tenantId, name) : null;
+  }
+
+  /** Calls a listener when a gateway has created, replaced or deleted a connection. */
+  onChange(listener: (tenantId: string, name: string) => void): void {
+    this.#storage.onChange(({ database, statements: [first] }) => {
+      if (database.kind === "registry" && (first?.sql === WRITE || first?.sql === DELETE))
+        listener(database.tenantId, String(first.params[0]));
+    });
+  }
+
   /** Decrypts the secrets of a connection. @throws SealedSecretError */
   async open(tenantId: string, { name, settings, secrets }: StoredConnection): Promise<Connection> {
     const opened = await this.#secrets.open({ tenantId, name: subjectOf(name) }, secrets);
@@ -67,13 +91,7 @@ export class IntegrationStore {
     { origin, userId, now }: { readonly origin: Origin; readonly userId: string; readonly now: number },
   ): Promise<void> {
     const sealed = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, JSON.stringify(secrets));
-    const statement = {
-      sql: `INSERT INTO integrations (name, settings, secrets, account, connected_by, connected_at, version) VALUES (?, ?, ?, ?, ?, ?, ?)
-            ON CONFLICT DO UPDATE SET settings = excluded.settings, secrets = excluded.secrets, account = excluded.account,
-            connected_by = excluded.connected_by, connected_at = excluded.connected_at, failure = NULL, failed_at = NULL,
-            version = max(version + 1, excluded.version)`,
-      params: [name, JSON.stringify(settings), sealed, account, userId, now, now],
-    };
+    const statement = { sql: WRITE, params: [name, JSON.stringify(settings), sealed, account, userId, now, now] };
     const entry = journalEntry(origin, {
       type: existing === null ? "integration.connected" : "integration.changed",
       subject: subjectOf(name),
@@ -85,7 +103,7 @@ export class IntegrationStore {
   }
 
   async delete(tenantId: string, { name, account, settings }: StoredConnection, origin: Origin): Promise<void> {
-    const statement = { sql: "DELETE FROM integrations WHERE name = ?", params: [name] };
+    const statement = { sql: DELETE, params: [name] };
     const change = { before: { account, ...settings }, after: null };
     const entry = journalEntry(origin, { type: "integration.disconnected", subject: subjectOf(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);

@@ -20,6 +20,12 @@ export interface ReceivedRequest {
   readonly body: Buffer;
 }
 
+/** Answer to the request of a service. */
+export interface HookAnswer {
+  readonly status: number;
+  readonly body?: string;
+}
+
 /** A service that tenants can connect. */
 export interface Integration {
   readonly name: string;
@@ -35,14 +41,14 @@ export interface Integration {
   check(connection: Connection, tenantId: string, caller: Membership): Promise<string>;
   /**
    * Called after a tenant has connected the service, changed or removed the connection, and for each connected tenant when the gateway
-   * starts. Must not throw.
+   * starts. Must not throw. In a cluster, a service with `receive` is open on one gateway only.
    *
    * @param connection null if there is none, or if it cannot be read
    * @returns a promise that resolves when the earlier connection is closed, if that takes time
    */
   changed?(tenantId: string, connection: Connection | null): Promise<void> | void;
   /** Handles a request of the service to a tenant, which has no token of the gateway. The integration checks its signature. */
-  receive?(tenantId: string, request: ReceivedRequest): Promise<{ readonly status: number; readonly body?: string }>;
+  receive?(tenantId: string, request: ReceivedRequest): Promise<HookAnswer>;
   /** Called before the sessions close when the gateway shuts down. */
   close?(): Promise<void>;
 }

@@ -1,15 +1,20 @@
 import type { NewIntegration } from "../../generated/gateway/types.ts";
+import type { Gateways } from "../foundation/gateways.ts";
 import { omitUndefined } from "../foundation/omit-undefined.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import { type Queue, SerialQueue } from "../foundation/serial-queue.ts";
 import type { Call } from "../request/call.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
 import { GatewayError, invalidField } from "../request/gateway-error.ts";
 import { SealedSecretError } from "../security/sealed-secrets.ts";
-import type { Connection, Integration, SecretName } from "./integration.ts";
+import { ConnectionHolders } from "./connection-holders.ts";
+import type { Connection, HookAnswer, Integration, ReceivedRequest, SecretName } from "./integration.ts";
 import type { IntegrationStore, StoredConnection } from "./integration-store.ts";
 
 export interface IntegrationsServiceOptions {
   readonly store: IntegrationStore;
+  readonly gateways: Gateways;
+  /** Whether the connections of a tenant may be open. */
+  readonly isActive: (tenantId: string) => boolean;
   readonly now: () => number;
   /** Logs a failure that is not reported to a client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
@@ -20,12 +25,21 @@ export class IntegrationsService {
   readonly #options: IntegrationsServiceOptions;
   readonly #integrations = new Map<string, Integration>();
   /** Runs changes of a connection one after the other. */
-  readonly #changes = new SerialQueue();
-  /** The latest failure of each connection that was used; null if it worked. */
+  readonly #changes: Queue;
+  /** Null if the gateway is alone. */
+  readonly #holders: ConnectionHolders | null;
+  readonly #reports = new SerialQueue();
+  /** The latest failure of each connection that was used; null if it worked. Unused in a cluster, where others store failures too. */
   readonly #failures = new Map<string, string | null>();
 
   constructor(options: IntegrationsServiceOptions) {
     this.#options = options;
+    const { gateways, store } = options;
+    this.#changes = gateways.queue("integrations");
+    this.#holders = gateways.isCluster
+      ? new ConnectionHolders({ ...options, find: (name) => this.find(name), connectionOf: (...key) => this.#readable(...key) })
+      : null;
+    if (gateways.isCluster) store.onChange((tenantId, name) => void this.#update(tenantId, name));
   }
 
   /** Adds a service that tenants can connect. */
@@ -76,7 +90,7 @@ export class IntegrationsService {
       const account = await integration.check(connection, tenantId, call.membership);
       await store.write(tenantId, { name, ...connection }, account, existing, { origin: call.origin, userId, now: now() });
       this.#failures.delete(`${tenantId}/${name}`);
-      void integration.changed?.(tenantId, connection);
+      if (this.#holders === null) void integration.changed?.(tenantId, connection);
     });
   }
 
@@ -91,8 +105,14 @@ export class IntegrationsService {
       checkIfMatch(ifMatch, etagOf(existing.version), "The integration");
       await store.delete(tenantId, existing, call.origin);
       this.#failures.delete(`${tenantId}/${name}`);
-      void integration.changed?.(tenantId, null);
+      if (this.#holders === null) void integration.changed?.(tenantId, null);
     });
+  }
+
+  /** Handles the request of a service that has `receive`, on the gateway that has the connection. */
+  async receive(name: string, tenantId: string, request: ReceivedRequest): Promise<HookAnswer> {
+    const passed = await this.#holders?.pass({ tenantId, name }, request);
+    return passed ?? (await this.find(name).receive?.(tenantId, request)) ?? { status: 404 };
   }
 
   /** Tells all services of a tenant's connections, after the start of the gateway. Never rejects. */
@@ -100,14 +120,13 @@ export class IntegrationsService {
     const { store, warn } = this.#options;
     try {
       for (const { name } of await store.list(tenantId)) {
-        const integration = this.#integrations.get(name);
-        await this.#changes.run(`${tenantId}/${name}`, async () => {
-          const connection = await this.connection(tenantId, name).catch((error: unknown) => {
-            warn(tenantId, "", "opening a connection to another service failed", error);
-            return null;
+        if (this.#holders !== null) await this.#update(tenantId, name);
+        else {
+          await this.#changes.run(`${tenantId}/${name}`, async () => {
+            const connection = await this.#readable(tenantId, name);
+            void this.#integrations.get(name)?.changed?.(tenantId, connection);
           });
-          void integration?.changed?.(tenantId, connection);
-        });
+        }
       }
     } catch (error) {
       warn(tenantId, "", "reading the connections to other services failed", error);
@@ -117,7 +136,9 @@ export class IntegrationsService {
   /** Closes the connections of a tenant until `openTenant`. */
   async stopTenant(tenantId: string): Promise<void> {
     const stop = (integration: Integration) =>
-      this.#changes.run(`${tenantId}/${integration.name}`, async () => integration.changed?.(tenantId, null));
+      this.#holders === null
+        ? this.#changes.run(`${tenantId}/${integration.name}`, async () => integration.changed?.(tenantId, null))
+        : this.#update(tenantId, integration.name);
     await Promise.all([...this.#integrations.values()].map(stop));
   }
 
@@ -133,15 +154,37 @@ export class IntegrationsService {
 
   /** Closes all connections. */
   async close(): Promise<void> {
+    this.#holders?.close();
     await Promise.all([...this.#integrations.values()].map((integration) => integration.close?.()));
+  }
+
+  /** Applies the stored state of a connection on a gateway of a cluster. Services without conversations read it whenever they need it. */
+  async #update(tenantId: string, name: string): Promise<void> {
+    const integration = this.#integrations.get(name);
+    if (integration?.receive === undefined) await integration?.changed?.(tenantId, null);
+    else await this.#holders?.update({ tenantId, name });
+  }
+
+  /** Like `connection`, but logs a failure and returns null. */
+  #readable(tenantId: string, name: string): Promise<Connection | null> {
+    return this.connection(tenantId, name).catch((error: unknown) => {
+      this.#options.warn(tenantId, "", "opening a connection to another service failed", error);
+      return null;
+    });
   }
 
   async #report(tenantId: string, name: string, message: string | null): Promise<void> {
     const { store, now, warn } = this.#options;
     const key = `${tenantId}/${name}`;
-    if (this.#failures.get(key) === message) return;
-    this.#failures.set(key, message);
     try {
+      if (this.#holders !== null) {
+        return await this.#reports.run(key, async () => {
+          const known = (await store.read(tenantId, name))?.failure?.message ?? null;
+          if (known !== message) await store.writeFailure(tenantId, name, message, now());
+        });
+      }
+      if (this.#failures.get(key) === message) return;
+      this.#failures.set(key, message);
       await store.writeFailure(tenantId, name, message, now());
     } catch (error) {
       this.#failures.delete(key);

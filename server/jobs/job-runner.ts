@@ -256,7 +256,11 @@ export class JobRunner {
       if (!this.#takesJobs) {
         const returned = taken.flat().map(({ id }) => postponeJob(id, owner, MOVED, time));
         // Without their conditions, because one of them may have been cancelled.
-        if (returned.length > 0) await storage.transact(registry, returned.map(({ sql, params }) => ({ sql, params })));
+        if (returned.length > 0)
+          await storage.transact(
+            registry,
+            returned.map(({ sql, params }) => ({ sql, params })),
+          );
         return;
       }
       for (const [pool, jobs] of taken.entries()) {

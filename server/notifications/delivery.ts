@@ -3,7 +3,7 @@ import { addJob } from "../jobs/add-job.ts";
 import type { JobContext, JobType } from "../jobs/job.ts";
 import type { JobRunner } from "../jobs/job-runner.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
-import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { BackgroundSessions } from "../sessions/owners/background-sessions.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Channel, Message } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
@@ -22,7 +22,7 @@ export interface DeliveryOptions {
   readonly channels: Readonly<Record<Exclude<NotificationChannel, "inbox">, Channel>> & { readonly push: PushChannel };
   readonly members: Pick<MemberDirectory, "read">;
   readonly links: Pick<AnswerLinks, "sign">;
-  readonly directory: Pick<SessionDirectory, "find">;
+  readonly sessions: Pick<BackgroundSessions, "summary">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -107,10 +107,10 @@ export class DeliveryService {
 
   /** Returns the notification as it is now; null if the agent does not wait any more. */
   async #messageOf(tenantId: string, item: StoredItem): Promise<Message | null> {
-    const { links, directory } = this.#options;
+    const { links, sessions } = this.#options;
     const { entry, key } = item;
     if (entry.kind !== "request" || entry.sessionId === undefined) return { entry, key: tagOf(item), answer: null };
-    const found = await findRequest(directory, tenantId, entry.sessionId, key);
+    const found = await findRequest(sessions, tenantId, entry.sessionId, key);
     if (found === null) return null;
     const token = await links.sign({ tenantId, itemId: entry.itemId });
     return { entry, key: tagOf(item), answer: { token, choices: offeredChoices(found.post), isTyped: found.post.isTyped } };

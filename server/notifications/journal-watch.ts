@@ -17,6 +17,8 @@ export interface JournalWatchOptions {
   readonly storage: Pick<Storage, "query">;
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly broadcaster: Pick<Broadcaster, "participants">;
+  /** Whether a session that another gateway owns has subscribers. */
+  readonly isWatchedElsewhere: (tenantId: string, sessionId: string) => Promise<boolean>;
   readonly settings: Pick<NotificationSettingsStore, "read">;
   readonly inbox: InboxStore;
   readonly feed: InboxFeed;
@@ -42,8 +44,24 @@ export class JournalWatch {
     return statements;
   }
 
+  /** Sends the changes of inboxes to their owners, as far as they are connected to this gateway. */
+  async announce(tenantId: string, entries: readonly StoredEntry[]): Promise<void> {
+    const { inbox, feed } = this.#options;
+    for (const { type, subject, data } of entries) {
+      if (type === "notification.created" || type === "notification.read") {
+        const item = await inbox.find(tenantId, (JSON.parse(data) as JournalData["notification.read"]).itemId);
+        if (item !== null) await feed.changed(tenantId, item);
+      } else if (type === "notification.closed") {
+        const { key } = JSON.parse(data) as JournalData["notification.closed"];
+        for (const item of await inbox.about(tenantId, subject, key)) await feed.changed(tenantId, item);
+      } else if (type === "notification.all_read") {
+        await feed.severalChanged(tenantId, subject.slice("members/".length));
+      }
+    }
+  }
+
   async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry): Promise<readonly Statement[]> {
-    const { inbox, feed, reminders } = this.#options;
+    const { reminders } = this.#options;
     const data: unknown = JSON.parse(json);
     const idOf = (prefix: string) => subject.slice(prefix.length);
     const requestId = () => ({ sessionId: idOf("sessions/"), requestId: (data as JournalData["question.asked"]).requestId });
@@ -66,15 +84,6 @@ export class JournalWatch {
       case "automation_run.cancelled":
       case "automation_run.failed":
         return this.#runEnded(tenantId, (data as JournalData["automation_run.cancelled"]).runId, time);
-      case "notification.created":
-      case "notification.read": {
-        const item = await inbox.find(tenantId, (data as JournalData["notification.read"]).itemId);
-        if (item !== null) await feed.changed(tenantId, item);
-        return [];
-      }
-      case "notification.all_read":
-        await feed.severalChanged(tenantId, idOf("members/"));
-        return [];
       case "notification.closed":
         return this.#closed(tenantId, subject, (data as JournalData["notification.closed"]).key);
       default:
@@ -103,15 +112,14 @@ export class JournalWatch {
   }
 
   async #closed(tenantId: string, subject: string, key: string): Promise<Statement[]> {
-    const { inbox, feed, delivery } = this.#options;
+    const { inbox, delivery } = this.#options;
     const items = await inbox.about(tenantId, subject, key);
-    for (const item of items) await feed.changed(tenantId, item);
     return items.flatMap((item) => delivery.clear(item));
   }
 
   /** Tells whoever started a turn that it has ended, if they want that and nobody has the session open. */
   async #turnEnded(tenantId: string, sessionId: string, type: keyof typeof ENDINGS, turnId: string): Promise<Statement[]> {
-    const { storage, broadcaster, settings } = this.#options;
+    const { storage, broadcaster, settings, isWatchedElsewhere } = this.#options;
     if (broadcaster.participants(sessionId).size > 0) return [];
     const sql = "SELECT name, turn_user AS userId FROM sessions WHERE id = ?";
     const [session] = await storage.query<{ name: string; userId: string | null }>({ kind: "registry", tenantId }, sql, [sessionId]);
@@ -123,7 +131,7 @@ export class JournalWatch {
       () => true,
     );
     const notice: Notice = { userId, kind: "turnEnded", title: name, text: ENDINGS[type], subject: `sessions/${sessionId}`, key: turnId };
-    return isWanted ? notify(notice) : [];
+    return isWanted && !(await isWatchedElsewhere(tenantId, sessionId)) ? notify(notice) : [];
   }
 
   /** Tells whoever a job was for, otherwise the owners of the tenant. */

@@ -47,9 +47,9 @@ test("after 29 s nobody is told that an agent waits, after 31 s whoever runs the
   onTestFinished(() => runner.close());
   const told: string[] = [];
   const request = { type: "question_requested", turnId: "t", requestId: "q", question: "Which?" };
-  const session = { record: { name: "Greeting", createdBy: "ada" }, state: { active: null, requests: new Map([["q", request]]) } };
+  const session = { name: "Greeting", createdBy: "ada", runner: null, requests: [request] };
   const reminders = new Reminders({
-    directory: { find: async () => session },
+    sessions: { summary: async () => session },
     members: { read: async () => ({ removed: 0, role: "member" }), list: async () => [] },
     delivery: {
       tell: async (_tenantId: string, { userId, text: question }: NewItem) => {

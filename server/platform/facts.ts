@@ -5,8 +5,9 @@ import type { PlatformDatabase } from "./platform-database.ts";
  * - `process`: ID of the gateway's process, and an ID of this start
  * - `publicUrl`: URL at which people sign in; none if they sign in elsewhere
  * - `pushKeys`: key pair with which push messages are signed, as JSON
+ * - `sweptAt`: time at which a gateway of a cluster last began to remove old data and finished, in Unix milliseconds
  */
-export type Fact = "memberships" | "process" | "publicUrl" | "pushKeys";
+export type Fact = "memberships" | "process" | "publicUrl" | "pushKeys" | "sweptAt";
 
 /** Returns a fact about the gateway; null if it is not known. */
 export async function readFact(database: PlatformDatabase, name: Fact): Promise<string | null> {

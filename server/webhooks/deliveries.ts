@@ -1,4 +1,5 @@
-import { SerialQueue } from "../foundation/serial-queue.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
+import { type Queue, SerialQueue } from "../foundation/serial-queue.ts";
 import { addJob, cancelJob, runJobsNow } from "../jobs/add-job.ts";
 import { MAX_ATTEMPTS, retryDelay } from "../jobs/backoff.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../jobs/job.ts";
@@ -21,6 +22,8 @@ import { disableWebhook, markWorking, type StoredWebhook, storeHealth, type Webh
 
 export interface DeliveriesOptions {
   readonly storage: Pick<Storage, "transact">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
   readonly webhooks: WebhookStore;
   readonly deliveries: DeliveryStore;
   readonly journal: Pick<JournalReader, "find">;
@@ -36,7 +39,7 @@ interface DeliveryInput {
 }
 
 const TYPE = "webhook.deliver";
-/** Maximum number of requests that an endpoint receives at the same time. */
+/** Maximum number of requests that an endpoint receives at the same time. Gateways divide it, but each may send one. */
 const REQUESTS_AT_ONCE = 10;
 /** Time limit of a job, in ms. It may have to wait for the requests of others. */
 const JOB_MS = 20 * ANSWER_MS;
@@ -47,11 +50,17 @@ export class Deliveries {
   /** Requests by the place that they take at their endpoint. */
   readonly #requests = new SerialQueue();
   /** Failures by webhook, so that each counts. */
-  readonly #failures = new SerialQueue();
+  readonly #failures: Queue;
+  /** Requests to endpoints that have rested, by webhook. */
+  readonly #probes: Queue;
+  readonly #gateways: Gateways;
   #jobs = 0;
 
   constructor(options: DeliveriesOptions) {
     this.#options = options;
+    this.#gateways = options.gateways ?? ALONE;
+    this.#failures = this.#gateways.queue("webhook-failures");
+    this.#probes = this.#gateways.queue("webhook-probes");
   }
 
   /** Jobs that send a delivery until the endpoint has accepted it. */
@@ -63,7 +72,7 @@ export class Deliveries {
       removeWhenDone: true,
       givenUp: ({ deliveryId }, _job, outcome) => [storeOutcome(deliveryId, { state: outcome === "dead" ? "failed" : "cancelled" })],
       run: (input, context) => {
-        const place = this.#jobs++ % REQUESTS_AT_ONCE;
+        const place = this.#jobs++ % Math.max(1, Math.floor(REQUESTS_AT_ONCE / (this.#gateways.others.length + 1)));
         return this.#requests.run(`${input.webhookId}/${place}`, () => this.#run(input, context));
       },
     };
@@ -97,7 +106,7 @@ export class Deliveries {
     if (webhook.restsUntil !== null && webhook.restsUntil > now())
       throw new LaterError(webhook.restsUntil, "The endpoint has failed and rests.");
     // After a rest, one request shows whether the endpoint works again.
-    if (webhook.failures >= FAILURES_BEFORE_REST && !isProbe) return this.#requests.run(webhookId, () => this.#run(input, context, true));
+    if (webhook.failures >= FAILURES_BEFORE_REST && !isProbe) return this.#probes.run(webhookId, () => this.#run(input, context, true));
     const answer = await this.send(tenantId, webhook, delivery.entry, signal);
     if (answer === null) return [storeOutcome(deliveryId, { state: "failed" })];
     if (answer.error === null) return afterSuccess(webhook, delivery, answer);

@@ -1,3 +1,6 @@
+import type { Storage } from "../../storage/storage.ts";
+import { decidedRun } from "./step-store.ts";
+
 /** Tells runs that work in this process that somebody has decided one of their steps. */
 export class Decisions {
   readonly #waiting = new Map<string, PromiseWithResolvers<void>>();
@@ -14,6 +17,14 @@ export class Decisions {
     const waiting = this.#waiting.get(runId);
     this.#waiting.delete(runId);
     waiting?.resolve();
+  }
+
+  /** Announces the decisions that other gateways store. */
+  follow(storage: Pick<Storage, "onChange">): void {
+    storage.onChange(({ statements: [first] }) => {
+      const runId = first === undefined ? null : decidedRun(first);
+      if (runId !== null) this.announce(runId);
+    });
   }
 
   /** Call it when a run does not wait any more. */

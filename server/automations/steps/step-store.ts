@@ -56,12 +56,15 @@ export function startStep(runId: string, place: number, now: number): Statement 
   return { sql, params: [now, runId, place] };
 }
 
-/** Returns the statement that records the session and turn of an agent. */
-export function assignStep(runId: string, place: number, sessionId: string, turnId: string | null): Statement {
-  return {
-    sql: "UPDATE automation_steps SET session_id = ?, turn_id = ? WHERE run_id = ? AND place = ?",
-    params: [sessionId, turnId, runId, place],
-  };
+/** Returns the statement that records the session of an agent. */
+export function assignSession(runId: string, place: number, sessionId: string): Statement {
+  const sql = "UPDATE automation_steps SET session_id = ?, turn_id = NULL WHERE run_id = ? AND place = ?";
+  return { sql, params: [sessionId, runId, place] };
+}
+
+/** Returns the `assignment` of the turn of an agent. */
+export function assignTurn(runId: string, place: number): Statement {
+  return { sql: "UPDATE automation_steps SET session_id = ?, turn_id = ? WHERE run_id = ? AND place = ?", params: [runId, place] };
 }
 
 /** Returns the statement that records what an agent has done. */
@@ -85,11 +88,17 @@ export interface Decision {
   readonly userId: string | null;
 }
 
+const DECIDE = `UPDATE automation_steps SET status = ?, comment = ?, decided_by = ?, ended_at = ?
+  WHERE run_id = ? AND place = ? AND status = 'waiting'`;
+
 /** Returns the statement that records a decision. It changes no row if the step does not wait for one. */
 export function decideStep(runId: string, place: number, { approved, comment, userId }: Decision, now: number): Statement {
-  const sql = `UPDATE automation_steps SET status = ?, comment = ?, decided_by = ?, ended_at = ?
-    WHERE run_id = ? AND place = ? AND status = 'waiting'`;
-  return { sql, params: [approved ? "succeeded" : "rejected", comment, userId, now, runId, place] };
+  return { sql: DECIDE, params: [approved ? "succeeded" : "rejected", comment, userId, now, runId, place] };
+}
+
+/** Returns the ID of the run whose decision a statement records; null for any other statement. */
+export function decidedRun({ sql, params }: Statement): string | null {
+  return sql === DECIDE ? String(params.at(-2)) : null;
 }
 
 /** Returns the statement that skips a step. */

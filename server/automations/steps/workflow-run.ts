@@ -17,7 +17,18 @@ import { renderTemplate } from "../template.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
 import { agentOf, dataOf } from "./step-prompt.ts";
-import { addSteps, askStep, assignStep, decideStep, endStep, type StepEnd, type StepStore, skipStep, startStep } from "./step-store.ts";
+import {
+  addSteps,
+  askStep,
+  assignSession,
+  assignTurn,
+  decideStep,
+  endStep,
+  type StepEnd,
+  type StepStore,
+  skipStep,
+  startStep,
+} from "./step-store.ts";
 import { type StoredStep, stepsBefore, workedMs } from "./stored-step.ts";
 
 export interface WorkflowOptions {
@@ -200,8 +211,8 @@ export class WorkflowRun {
         projectId,
         metadata: { automation: { automationId: automation.id, runId: run.id, step: name } },
       },
-      onCreated: ({ id }) => [assignStep(run.id, place, id, null)],
-      onAccepted: (sessionId, turnId) => this.#transact([assignStep(run.id, place, sessionId, turnId)]),
+      onCreated: ({ id }) => [assignSession(run.id, place, id)],
+      assignment: assignTurn(run.id, place),
       correlationId: run.id,
       maxCost: null,
       onSpent: (credits) => this.#spend(place, credits),

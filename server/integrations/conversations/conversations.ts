@@ -9,10 +9,9 @@ import type { Member } from "../../request/membership.ts";
 import { toGatewayError } from "../../request/report-error.ts";
 import { DEFAULT_NAME } from "../../sessions/default-name.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { BackgroundSessions, SessionSummary } from "../../sessions/owners/background-sessions.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { SessionsService } from "../../sessions/sessions-service.ts";
-import type { TurnsService } from "../../sessions/turns-service.ts";
 import { type Channel, type IncomingMessage, RejectedError } from "./channel.ts";
 import type { Conversation, ConversationStore } from "./conversation-store.ts";
 import { MessageInbox } from "./message-inbox.ts";
@@ -31,9 +30,8 @@ export interface ConversationsOptions {
   readonly store: ConversationStore;
   readonly participants: Participants;
   readonly followers: ThreadFollowers;
-  readonly directory: Pick<SessionDirectory, "find">;
   readonly sessions: Pick<SessionsService, "createSession">;
-  readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
+  readonly background: Pick<BackgroundSessions, "summary" | "runTurn" | "answer">;
   readonly log: Logger;
   readonly now: () => number;
 }
@@ -47,6 +45,8 @@ const STRANGER =
 export class Conversations {
   readonly #options: ConversationsOptions;
   readonly #inbox: MessageInbox;
+  /** Ends the wait for the owners of sessions. */
+  readonly #closing = new AbortController();
 
   constructor(options: ConversationsOptions) {
     this.#options = options;
@@ -93,10 +93,10 @@ export class Conversations {
       const member = await this.#member(personId);
       if (member === null || conversation === null) return await channel.tell(thread, personId, STRANGER, conversation !== null);
       const session = await this.#find(conversation);
-      const request = openRequests(session).find((open) => open.requestId === requestId);
+      const request = session.requests.find((open) => open.requestId === requestId);
       const answer = request === undefined ? undefined : requestPost(request).choices[index]?.answer;
       if (answer === undefined) throw new GatewayError("QUESTION_NOT_FOUND", "This has been answered already, or the turn has ended.");
-      await this.#answer(session, member, { requestId, ...answer });
+      await this.#answer(conversation, member, { requestId, ...answer });
     } catch (error) {
       await this.#tellError(thread, personId, error);
     }
@@ -110,6 +110,7 @@ export class Conversations {
 
   /** Stops handling messages. Those that are not handled yet stay stored. */
   async close(): Promise<void> {
+    this.#closing.abort();
     await Promise.all([this.#inbox.close(), this.#options.followers.close()]);
   }
 
@@ -123,15 +124,15 @@ export class Conversations {
     if (member === null) return channel.tell(thread, author, STRANGER, known !== null);
     const conversation = known ?? (await this.#begin(message, member));
     const session = await this.#find(conversation);
-    const isFirst = session.log.lastSeq === 0;
+    const isFirst = session.lastSeq === 0;
     const { before, after } = isFirst ? await channel.surroundings(message) : { before: "", after: [] };
-    const question = openRequests(session).find((request) => typedAnswer(request, message.text) !== null);
+    const question = session.requests.find((request) => typedAnswer(request, message.text) !== null);
     const answer = question === undefined ? null : typedAnswer(question, message.text);
     if (question !== undefined && answer !== null) {
       // Recorded first: after a crash the question is closed, and its answer must not become a turn.
       await store.handled(message.id);
-      await this.#answer(session, member, { requestId: question.requestId, ...answer });
-    } else await this.#runTurn(session, member, message, before);
+      await this.#answer(conversation, member, { requestId: question.requestId, ...answer });
+    } else await this.#runTurn(conversation, member, message, before);
     followers.follow(conversation);
     await this.receive(after);
   }
@@ -142,7 +143,7 @@ export class Conversations {
   }
 
   async #begin({ thread, id, sessionName }: IncomingMessage, member: Member): Promise<Conversation> {
-    const { name, agentOf, projectId, sessions, store } = this.#options;
+    const { name, agentOf, projectId, sessions, store, log } = this.#options;
     requirePermission(member, "session:create");
     const message = {
       type: "create_session",
@@ -151,26 +152,26 @@ export class Conversations {
       metadata: { [name]: { thread } },
       ...(projectId === undefined ? {} : { projectId }),
     } as const;
-    const call = this.#call(member, null, id);
+    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: member, session: null, correlationId: id, log: () => log });
     const { session } = await sessions.createSession(message, call, undefined, (record) => [store.begin(thread, record.id)]);
     return { thread, sessionId: session.id, shownSeq: 0 };
   }
 
-  async #find({ sessionId }: Conversation): Promise<SessionRuntime> {
-    return this.#options.directory.find(this.#options.tenantId, sessionId);
+  #find({ sessionId }: Conversation): Promise<SessionSummary> {
+    const { tenantId, background } = this.#options;
+    return background.summary({ tenantId, sessionId }, this.#closing.signal);
   }
 
   /** @param before earlier messages of the thread */
-  async #runTurn(session: SessionRuntime, member: Member, message: IncomingMessage, before: string): Promise<void> {
-    const { name, turns } = this.#options;
+  async #runTurn({ sessionId }: Conversation, member: Member, message: IncomingMessage, before: string): Promise<void> {
+    const { name, tenantId, background } = this.#options;
     requirePermission(member, "session:write");
     const clientTurnId = `${name}-${createHash("sha256").update(message.id).digest("base64url")}`;
     const { attachments, note } = await this.#attachments(message);
     const text = `${before}${message.text}${note}`.slice(0, SCALARS.Prompt.maxLength);
-    const turn = { type: "run_turn", sessionId: session.record.id, text, clientTurnId, whenBusy: "queue" } as const;
-    const call = this.#call(member, session, message.id);
-    await turns.runTurn(attachments.length === 0 ? turn : { ...turn, attachments }, call);
-    call.replied();
+    const turn = { type: "run_turn", sessionId, text, clientTurnId, whenBusy: "queue" } as const;
+    const request = { tenantId, sessionId, userId: member.userId, correlationId: message.id };
+    await background.runTurn({ ...request, message: attachments.length === 0 ? turn : { ...turn, attachments } }, this.#closing.signal);
   }
 
   /** Reads the files of a message. Returns a note about those that cannot be read. */
@@ -192,7 +193,7 @@ export class Conversations {
   }
 
   async #answer(
-    session: SessionRuntime,
+    { sessionId }: Conversation,
     member: Member,
     answer: {
       readonly requestId: string;
@@ -202,18 +203,9 @@ export class Conversations {
     },
   ): Promise<void> {
     requirePermission(member, "session:write");
-    const call = this.#call(member, session, answer.requestId);
-    await this.#options.turns.answerQuestion({ type: "answer_question", sessionId: session.record.id, ...answer }, call);
-    call.replied();
-  }
-
-  #call(membership: Member, session: SessionRuntime | null, correlationId: string): Call<SessionRuntime, Subscriber> {
-    return Call.forMember<SessionRuntime, Subscriber>({
-      membership,
-      session,
-      correlationId,
-      log: () => this.#options.log,
-    });
+    const { tenantId, background } = this.#options;
+    const message = { type: "answer_question", sessionId, ...answer } as const;
+    await background.answer({ tenantId, sessionId, userId: member.userId, correlationId: answer.requestId, message });
   }
 
   /** Tells a person why their message or answer has no effect. Never rejects. */
@@ -226,8 +218,4 @@ export class Conversations {
       log.warn({ error: failure }, "sending an error to a thread failed");
     }
   }
-}
-
-function openRequests(session: SessionRuntime) {
-  return session.snapshot().pendingRequests;
 }

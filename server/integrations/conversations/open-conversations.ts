@@ -3,9 +3,9 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Logger } from "../../observability/logger.ts";
 import type { MemberDirectory } from "../../people/members/member-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
+import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
 import type { SessionsService } from "../../sessions/sessions-service.ts";
-import type { TurnsService } from "../../sessions/turns-service.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { IntegrationSettings } from "../integration.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
@@ -19,10 +19,10 @@ import { ThreadFollowers } from "./thread-followers.ts";
 export interface ConversationParts {
   readonly storage: Storage;
   readonly members: MemberDirectory;
-  readonly directory: SessionDirectory;
+  readonly owners: OwnerCalls;
   readonly broadcaster: Broadcaster;
   readonly sessions: SessionsService;
-  readonly turns: TurnsService;
+  readonly background: BackgroundSessions;
   readonly catalogue: AgentCatalogue;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
@@ -39,7 +39,7 @@ export function openConversations(
   parts: ConversationParts,
   { tenantId, name, settings, channel }: { tenantId: string; name: string; settings: IntegrationSettings; channel: Channel },
 ): Conversations {
-  const { storage, members, directory, broadcaster, sessions, turns, catalogue, publicUrl, now } = parts;
+  const { storage, members, owners, broadcaster, sessions, background, catalogue, publicUrl, now } = parts;
   const log = parts.log.child({ tenantId, integration: name });
   const store = new ConversationStore(storage, tenantId, name);
   const participants = new Participants({ storage, members }, tenantId, settings.strangers ?? null);
@@ -48,7 +48,8 @@ export function openConversations(
     channel,
     store,
     participants,
-    sessions: directory,
+    owners,
+    background,
     broadcaster,
     events: storage.sessionEvents,
     publicUrl,
@@ -62,7 +63,7 @@ export function openConversations(
     return agentType ?? ofProject ?? catalogue.defaultType();
   };
   return new Conversations({
-    ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, directory, sessions, turns, log, now },
+    ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, sessions, background, log, now },
   });
 }
 

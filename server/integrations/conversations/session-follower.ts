@@ -1,9 +1,8 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import type { Committed } from "../../../log/event-log.ts";
-import { type EventSource, Replay, type ReplaySink } from "../../../log/replay.ts";
+import { type EventSource, Replay, type ReplayedLog, type ReplaySink } from "../../../log/replay.ts";
 import { payloads } from "../../../log/text-frame.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { Conversation, ConversationStore } from "./conversation-store.ts";
 import type { ThreadPosts } from "./thread-posts.ts";
 import type { ThreadWriter } from "./thread-writer.ts";
@@ -35,22 +34,21 @@ export class SessionFollower implements Subscriber, ReplaySink {
    *
    * @throws the reason of the signal once it is aborted; Error if the log cannot be read
    */
-  async follow(session: SessionRuntime, { shownSeq }: Conversation): Promise<void> {
+  async follow(log: ReplayedLog, { shownSeq }: Conversation): Promise<void> {
     const { broadcaster, events, writer, signal } = this.#options;
-    const { log, record } = session;
     // A log that was restored from a backup may be shorter.
     this.#position = Math.min(shownSeq, log.committedSeq);
     this.#replay = new Replay(events, this, log, this.#position);
-    broadcaster.joinLog(record.id, this);
+    broadcaster.joinLog(log.id, this);
     const onAbort = () => this.#wake();
     signal.addEventListener("abort", onAbort);
     try {
       await writer.open();
       await this.#replay.run(log.committedSeq);
-      while (!this.#isDeleted && !(await this.#isShown(session))) signal.throwIfAborted();
+      while (!this.#isDeleted && !(await this.#isShown(log))) signal.throwIfAborted();
     } finally {
       signal.removeEventListener("abort", onAbort);
-      broadcaster.leaveLog(record.id, this);
+      broadcaster.leaveLog(log.id, this);
       this.#replay.cancel();
     }
   }
@@ -92,7 +90,7 @@ export class SessionFollower implements Subscriber, ReplaySink {
   }
 
   /** Sends what is new. Returns whether the thread shows the whole log; otherwise waits for the next change. */
-  async #isShown({ log, record }: SessionRuntime): Promise<boolean> {
+  async #isShown(log: ReplayedLog): Promise<boolean> {
     const { posts, writer, store } = this.#options;
     const changed = this.#change.promise;
     const waitMs = await writer.write();
@@ -106,7 +104,7 @@ export class SessionFollower implements Subscriber, ReplaySink {
       const seq = this.#position;
       posts.clear();
       writer.clear();
-      await store.shown(record.id, seq);
+      await store.shown(log.id, seq);
       // No event can be committed between this check and the end of the subscription.
       if (this.#position === seq && log.committedSeq <= seq) return true;
     }

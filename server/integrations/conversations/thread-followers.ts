@@ -1,6 +1,8 @@
-import type { EventSource } from "../../../log/replay.ts";
+import type { EventSource, ReplayedLog } from "../../../log/replay.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
+import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
+import { RemoteLog } from "../../sessions/owners/remote-log.ts";
 import { BY_GATEWAY } from "../../storage/journal-entry.ts";
 import type { Channel } from "./channel.ts";
 import type { Conversation, ConversationStore } from "./conversation-store.ts";
@@ -15,7 +17,8 @@ export interface ThreadFollowersOptions {
   readonly channel: Channel;
   readonly store: ConversationStore;
   readonly participants: Pick<Participants, "nameOf">;
-  readonly sessions: Pick<SessionDirectory, "find">;
+  readonly owners: Pick<OwnerCalls, "reach">;
+  readonly background: Pick<BackgroundSessions, "summary" | "awaitEvents">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly events: EventSource;
   /** URL of the gateway; null if it is not known. */
@@ -24,6 +27,11 @@ export interface ThreadFollowersOptions {
   readonly isFromThread: (clientTurnId: string | undefined) => boolean;
   readonly onCall: (error: unknown) => void;
   readonly warn: (sessionId: string, message: string, error: unknown) => void;
+}
+
+/** The log of a session, and the source of its new events. */
+interface FollowedLog extends Pick<ThreadFollowersOptions, "broadcaster"> {
+  readonly log: ReplayedLog;
 }
 
 /** Makes threads show their sessions, while these have something new. */
@@ -94,18 +102,35 @@ export class ThreadFollowers {
   }
 
   async #follow(thread: string): Promise<void> {
-    const { tenantId, channel, store, sessions, broadcaster, events, publicUrl, isFromThread, onCall } = this.#options;
+    const { channel, store, events, publicUrl, isFromThread, onCall } = this.#options;
     const { signal } = this.#closing;
     // Nobody else changes it meanwhile.
     const conversation = await store.ofThread(thread);
     if (conversation === null) return;
     const { sessionId } = conversation;
-    const session = await sessions.find(tenantId, sessionId);
+    const { log, broadcaster } = await this.#logOf(sessionId);
     const posts = new ThreadPosts(isFromThread);
     const url = publicUrl === null ? null : `${publicUrl.replace(/\/$/, "")}/s/${sessionId}`;
     const contextOf = async (post: Post) => ({ author: await this.#authorOf(post), url });
     const writer = new ThreadWriter({ channel, store, thread, sessionId, posts, contextOf, url, onCall, signal });
-    await new SessionFollower({ broadcaster, events, store, posts, writer, signal }).follow(session, conversation);
+    await new SessionFollower({ broadcaster, events, store, posts, writer, signal }).follow(log, conversation);
+  }
+
+  #logOf(sessionId: string): Promise<FollowedLog> {
+    const { tenantId, owners, background: sessions, broadcaster, events } = this.#options;
+    const { signal } = this.#closing;
+    const key = { tenantId, sessionId };
+    const warn = (error: unknown) => this.#options.warn(sessionId, "reading the log of a session failed", error);
+    return owners.reach<FollowedLog>(
+      key,
+      signal,
+      async ({ log }) => ({ log, broadcaster }),
+      async () => {
+        const { committedSeq } = await sessions.summary(key, signal);
+        const log = new RemoteLog({ key, committedSeq, sessions, events, warn });
+        return { log, broadcaster: log };
+      },
+    );
   }
 
   /** Returns the name of the member who has sent a prompt or answered a request; null if nobody has. */

@@ -15,6 +15,7 @@ import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-run
 import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { StartingSession } from "../../sessions/agent/provisions.ts";
+import type { SessionKey } from "../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { Storage } from "../../storage/storage.ts";
@@ -36,6 +37,8 @@ export interface GithubRepositoriesOptions {
   readonly recordOf: (tenantId: string, sessionId: string) => Promise<SessionRecord>;
   /** Stores the state of a session's repository, and tells the tenant. */
   readonly changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>;
+  /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
+  readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
 
@@ -85,9 +88,14 @@ export class GithubRepositories implements SessionRepositories {
     await running?.done;
   }
 
+  /** Clones the repository of a session of this gateway, if that has begun and not ended. */
+  continueClone(tenantId: string, { id, repository }: Readonly<SessionRecord>): void {
+    if (repository?.state === "cloning") this.begin(tenantId, id);
+  }
+
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
   async resume(tenantId: string): Promise<void> {
-    const { proxy, storage, warn } = this.#options;
+    const { proxy, storage, continueOnOwner, warn } = this.#options;
     const sql = `
       SELECT id, repository FROM sessions
       WHERE repository ->> 'state' = 'cloning' OR (repository IS NOT NULL AND status IN (SELECT value FROM json_each(?)))`;
@@ -96,7 +104,11 @@ export class GithubRepositories implements SessionRepositories {
       const rows = await storage.query<{ id: string; repository: string }>({ kind: "registry", tenantId }, sql, [live]);
       for (const { id, repository } of rows) {
         const { state, ...name } = JSON.parse(repository) as SessionRepository;
-        if (state === "cloning") this.begin(tenantId, id);
+        if (continueOnOwner !== undefined) {
+          // In a cluster, no agent outlives its gateway.
+          if (state !== "cloning") continue;
+          continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) => warn(tenantId, id, "continuing a clone failed", error));
+        } else if (state === "cloning") this.begin(tenantId, id);
         else await proxy.open(tenantId, id, name);
       }
     } catch (error) {

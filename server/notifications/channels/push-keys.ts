@@ -26,8 +26,9 @@ export class PushKeys {
     if (stored !== null) return JSON.parse(stored) as VapidKeys;
     const pair = createECDH("prime256v1");
     const keys = { publicKey: pair.generateKeys("base64url"), privateKey: pair.getPrivateKey("base64url") };
-    const sql = "INSERT INTO facts (name, value) VALUES ('pushKeys', ?)";
+    const sql = "INSERT OR IGNORE INTO facts (name, value) VALUES ('pushKeys', ?)";
     await this.#platform.transact([{ sql, params: [JSON.stringify(keys)] }]);
-    return keys;
+    // Another gateway may have been first.
+    return this.#readOrCreate();
   }
 }

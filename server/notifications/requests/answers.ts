@@ -1,15 +1,11 @@
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { typedAnswer } from "../../integrations/conversations/request-post.ts";
-import type { Logger } from "../../observability/logger.ts";
 import type { MemberDirectory } from "../../people/members/member-directory.ts";
 import { requirePermission } from "../../request/authorize.ts";
-import { Call } from "../../request/call.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
-import type { Subscriber } from "../../sessions/log/broadcaster.ts";
+import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import type { TurnsService } from "../../sessions/turns-service.ts";
 import type { InboxStore } from "../inbox/inbox-store.ts";
 import type { AnswerLinks } from "./answer-links.ts";
 import { chosen } from "./offered-answers.ts";
@@ -18,10 +14,9 @@ import { findRequest, type OpenRequest } from "./open-request.ts";
 export interface AnswersOptions {
   readonly links: Pick<AnswerLinks, "read">;
   readonly inbox: Pick<InboxStore, "find">;
-  readonly directory: Pick<SessionDirectory, "find" | "hasTenant">;
+  readonly directory: Pick<SessionDirectory, "hasTenant">;
   readonly members: Pick<MemberDirectory, "read" | "membership">;
-  readonly turns: Pick<TurnsService, "answerQuestion">;
-  readonly log: Logger;
+  readonly sessions: Pick<BackgroundSessions, "summary" | "answer">;
 }
 
 /** An answer as a form has it: one of the choices, or a text. */
@@ -65,29 +60,20 @@ export class Answers {
    *   not offer, FORBIDDEN if the person must not answer any more
    */
   async answer(token: string, form: FormAnswer, { address, requestId: correlationId }: Client): Promise<LinkedRequest> {
-    const { turns, log } = this.#options;
     const { member, sessionId, sessionName, found } = await this.#open(token);
     if (found === null)
       throw new GatewayError("QUESTION_NOT_FOUND", "This has been answered already, or the agent does not wait any more.");
     const answer = answerOf(found, form);
     if (answer === null) throw new GatewayError("INVALID_MESSAGE", "This answer can only be given on the page of the session.");
     requirePermission(member, "session:write");
-    const call = new Call<SessionRuntime, Subscriber>({
-      membership: member,
-      session: found.session,
-      connection: null,
-      http: null,
-      address,
-      correlationId,
-      log: () => log,
-    });
-    await turns.answerQuestion({ type: "answer_question", sessionId, requestId: found.post.requestId, ...answer }, call);
-    call.replied();
+    const { tenantId, userId } = member;
+    const message = { type: "answer_question", sessionId, requestId: found.post.requestId, ...answer } as const;
+    await this.#options.sessions.answer({ tenantId, sessionId, userId, address, correlationId, message });
     return { sessionId, sessionName, post: null };
   }
 
   async #open(token: string) {
-    const { links, inbox, members, directory } = this.#options;
+    const { links, inbox, members, directory, sessions } = this.#options;
     const target = await links.read(token);
     const item = target === null || !(await directory.hasTenant(target.tenantId)) ? null : await inbox.find(target.tenantId, target.itemId);
     const { sessionId, title: sessionName } = item?.entry ?? {};
@@ -98,7 +84,7 @@ export class Answers {
     if (row === undefined || row.removed === 1) throw invalidLink();
     const member = await members.membership({ tenantId, userId: item.userId, email: "", expiresAt: null });
     if (!member.may("session:read")) throw invalidLink();
-    const found = item.entry.closedAt === null ? await findRequest(directory, tenantId, sessionId, item.key) : null;
+    const found = item.entry.closedAt === null ? await findRequest(sessions, tenantId, sessionId, item.key) : null;
     return { member, sessionId, sessionName, found };
   }
 }

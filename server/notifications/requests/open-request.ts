@@ -1,27 +1,22 @@
 import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { type AskedRequest, requestPost } from "../../integrations/conversations/request-post.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { type BackgroundSessions, nullIfDeleted, type SessionSummary } from "../../sessions/owners/background-sessions.ts";
 
 /** A question or permission request that waits. */
 export interface OpenRequest {
-  readonly session: SessionRuntime;
+  readonly session: SessionSummary;
   readonly request: AskedRequest;
   readonly post: RequestPost;
 }
 
 /** Returns a request of an agent; null if it was answered, or if its session was deleted. */
 export async function findRequest(
-  directory: Pick<SessionDirectory, "find">,
+  sessions: Pick<BackgroundSessions, "summary">,
   tenantId: string,
   sessionId: string,
   requestId: string,
 ): Promise<OpenRequest | null> {
-  const session = await directory.find(tenantId, sessionId).catch((error: unknown) => {
-    if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") return null;
-    throw error;
-  });
-  const request = session?.state.requests.get(requestId);
+  const session = await sessions.summary({ tenantId, sessionId }).catch(nullIfDeleted);
+  const request = session?.requests.find((open) => open.requestId === requestId);
   return session === null || request === undefined ? null : { session, request, post: requestPost(request) };
 }

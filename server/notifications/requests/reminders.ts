@@ -1,7 +1,7 @@
 import { addJob, cancelJob } from "../../jobs/add-job.ts";
 import type { JobContext, JobDefinition, JobType } from "../../jobs/job.ts";
 import type { MemberDirectory } from "../../people/members/member-directory.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
 import type { Statement } from "../../storage/requests.ts";
 import type { DeliveryService } from "../delivery.ts";
 import { closeItems } from "../inbox/inbox-store.ts";
@@ -9,7 +9,7 @@ import { recipientsOf } from "../recipients.ts";
 import { findRequest } from "./open-request.ts";
 
 export interface RemindersOptions {
-  readonly directory: Pick<SessionDirectory, "find">;
+  readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly delivery: Pick<DeliveryService, "tell">;
   /** Time for which an agent waits before anybody is told, in ms. */
@@ -49,16 +49,15 @@ export class Reminders {
   }
 
   async #remind({ sessionId, requestId }: Waiting, { tenantId }: JobContext): Promise<Statement[]> {
-    const { directory, members, delivery } = this.#options;
-    const found = await findRequest(directory, tenantId, sessionId, requestId);
+    const { sessions, members, delivery } = this.#options;
+    const found = await findRequest(sessions, tenantId, sessionId, requestId);
     if (found === null) return [];
     const { session, post } = found;
-    const runner = session.state.active?.turn.userId;
-    const users = [...(runner === undefined ? [] : [runner]), session.record.createdBy];
+    const users = [...(session.runner === null ? [] : [session.runner]), session.createdBy];
     const told = await recipientsOf(members, tenantId, users, "session:write");
     const item = {
       kind: "request",
-      title: session.record.name,
+      title: session.name,
       text: [post.title, post.details].filter((text) => text !== "").join("\n\n"),
       subject: `sessions/${sessionId}`,
       key: requestId,

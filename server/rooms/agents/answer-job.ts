@@ -143,7 +143,6 @@ class Answer {
         metadata: { room: { roomId: resource.id } },
       },
       onCreated: ({ id }) => [storeSession(this.#key, id, owner.userId)],
-      onAccepted: async () => undefined,
       correlationId: job.id,
       maxCost: null,
       signal: AbortSignal.any([signal, removed, timeout]),

@@ -1,0 +1,94 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { Elsewhere, type Gateways, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+import type { SessionDirectory } from "../session-directory.ts";
+import type { SessionRuntime } from "../session-runtime.ts";
+
+/** Identifies a session. */
+export interface SessionKey {
+  readonly tenantId: string;
+  readonly sessionId: string;
+}
+
+/**
+ * Runs on the gateway that owns a session.
+ *
+ * @throws GatewayError SESSION_NOT_FOUND; SHUTTING_DOWN if the owner does not answer, and no other gateway takes over in time
+ * @throws the reason of the signal
+ */
+export type SessionOperation<Request, Result> = (request: SessionKey & Request, signal?: AbortSignal) => Promise<Result>;
+
+/** Delay before the owner is looked for again if it did not answer, in ms. */
+const RETRY_MS = 250;
+/** Number of such delays after which an operation fails. They outlast a takeover. */
+const RETRIES = 120;
+const NEVER = new AbortController().signal;
+
+/** Runs the work that the gateway does in the background on the gateway that owns its session. */
+export class OwnerCalls {
+  readonly #directory: Pick<SessionDirectory, "find">;
+  readonly #gateways: Gateways;
+
+  constructor(directory: Pick<SessionDirectory, "find">, gateways: Gateways) {
+    this.#directory = directory;
+    this.#gateways = gateways;
+  }
+
+  /**
+   * Returns a function that runs an operation wherever its session is. Request and result must be JSON. It runs again if the answer of the owner
+   * was lost.
+   */
+  define<Request, Result>(
+    name: string,
+    run: (session: SessionRuntime, request: SessionKey & Request, signal: AbortSignal) => Promise<Result> | Result,
+  ): SessionOperation<Request, Result> {
+    const ask = this.serve(name, run);
+    return (request, signal = NEVER) =>
+      this.reach(
+        request,
+        signal,
+        async (session) => run(session, request, signal),
+        (owner) => ask(owner, request, signal),
+      );
+  }
+
+  /** Runs an operation for other gateways. Returns the function that asks one of them for it. */
+  serve<Request, Result>(
+    name: string,
+    run: (session: SessionRuntime, request: SessionKey & Request, closed: AbortSignal) => Promise<Result> | Result,
+  ): (owner: Peer, request: SessionKey & Request, signal: AbortSignal) => Promise<Result> {
+    this.#gateways.serve<SessionKey & Request>(name, async (request, closed) =>
+      run(await this.#directory.find(request.tenantId, request.sessionId), request, closed),
+    );
+    return (owner, request, signal) => this.#gateways.call<Result>(owner, name, request, signal);
+  }
+
+  /** Calls one of two functions, depending on where a session is, and follows the session if it moves. Throws like a `SessionOperation`. */
+  async reach<Result>(
+    { tenantId, sessionId }: SessionKey,
+    signal: AbortSignal,
+    here: (session: SessionRuntime) => Promise<Result>,
+    there: (owner: Peer) => Promise<Result>,
+  ): Promise<Result> {
+    for (let retries = 0; retries < RETRIES; retries++) {
+      const found = await this.#directory.find(tenantId, sessionId).catch((error: unknown) => {
+        if (error instanceof Elsewhere) return error;
+        throw error;
+      });
+      if (!(found instanceof Elsewhere)) return here(found);
+      try {
+        return await there(found.owner);
+      } catch (error) {
+        signal.throwIfAborted();
+        if (!isMoving(error)) throw error;
+      }
+      await delay(RETRY_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
+    }
+    throw new GatewayError("SHUTTING_DOWN", "The gateway that has the session does not answer. Retry later.", { sessionId });
+  }
+}
+
+/** Whether an error of the owner means that another gateway has the session, or will soon. */
+function isMoving(error: unknown): boolean {
+  return error instanceof Elsewhere || error instanceof Unreachable || (error instanceof GatewayError && error.code === "SHUTTING_DOWN");
+}
