@@ -63,6 +63,7 @@ import "./rest/integrations.tsp";
 import "./rest/webhooks.tsp";
 import "./rest/tenants.tsp";
 import "./rest/flags.tsp";
+import "./rest/gateways.tsp";
 import "./rest/billing.tsp";
 import "./rest/automations.tsp";
 import "./rest/automation-runs.tsp";
@@ -77,6 +78,7 @@ import "./requirements/connection.tsp";
 import "./requirements/networks.tsp";
 import "./requirements/sessions.tsp";
 import "./requirements/tenants.tsp";
+import "./requirements/gateways.tsp";
 import "./requirements/turns.tsp";
 import "./requirements/turn-ends.tsp";
 import "./requirements/rest.tsp";
@@ -115,6 +117,7 @@ using TypeSpec.JsonSchema;
 // Decorators apply from the bottom up: the last tag here is the first one in the OpenAPI document.
 @tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required." })
 @tagMetadata("Invitations", #{ description: "Invitations to become a member of the tenant." })
+@tagMetadata("Gateways", #{ description: "The gateways that serve the same data, what they own, and their takeovers." })
 @tagMetadata("Flags", #{ description: "Switches that operators turn on for a share of the tenants." })
 @tagMetadata("Tenants", #{ description: "Tenants, as the operators of the gateway manage them." })
 @tagMetadata("Jobs", #{ description: "Work that the gateway does in the background." })

@@ -1,6 +1,7 @@
 import { BACKGROUND_COMMANDS } from "./definitions/background-commands.ts";
 import type { Command } from "./definitions/command.ts";
 import { EVERYDAY_COMMANDS } from "./definitions/everyday-commands.ts";
+import { GATEWAYS_COMMANDS } from "./definitions/gateways-commands.ts";
 import { OPERATIONS_COMMANDS } from "./definitions/operations-commands.ts";
 import { PEOPLE_COMMANDS } from "./definitions/people-commands.ts";
 import { REPORTS_COMMANDS } from "./definitions/reports-commands.ts";
@@ -23,6 +24,7 @@ export const COMMANDS: readonly Command[] = [
   ...ROOMS_COMMANDS,
   ...REPORTS_COMMANDS,
   ...TENANTS_COMMANDS,
+  ...GATEWAYS_COMMANDS,
   ...OPERATIONS_COMMANDS,
 ];
 

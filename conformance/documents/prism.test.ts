@@ -315,6 +315,12 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
   );
   // Jobs follow from other requests: see `server/jobs/jobs-operations.test.ts`.
   const ofJobs = endpointsOf("gateway.json").filter((endpoint) => endpoint.includes("/{jobId}"));
+  const { body: gateways } = await rest.expect(200, "GET /api/v1/gateways");
+  const gatewayIds = (gateways["items"] as { id: string }[]).map(({ id }) => id);
+  for (const path of ["claims", "takeovers"]) await rest.expect(200, `GET /api/v1/${path}`);
+  for (const path of ["gateways/{gatewayId}", "takeovers/{gatewayId}/moves"]) await rest.expect(200, `GET /api/v1/${path}`, gatewayIds);
+  // Last, because the gateway exits.
+  await rest.expect(202, "POST /api/v1/gateways/{gatewayId}/drain", gatewayIds);
   expect(unproven("gateway.json", rest).sort()).toEqual([...ofForms, ...ofCompanies, ...ofServices, ...ofJobs].sort());
 });
 

@@ -7,6 +7,7 @@ import { BILLING_MUTANTS } from "./billing-mutants.ts";
 import { CONCORDANCE_MUTANTS } from "./concordance-mutants.ts";
 import { CONNECTION_MUTANTS } from "./connection-mutants.ts";
 import { FILE_VERSION_MUTANTS } from "./file-version-mutants.ts";
+import { GATEWAY_LIST_MUTANTS } from "./gateway-list-mutants.ts";
 import { IDENTITY_MUTANTS } from "./identity-mutants.ts";
 import { JOB_MUTANTS } from "./job-mutants.ts";
 import { JOURNAL_MUTANTS } from "./journal-mutants.ts";
@@ -45,6 +46,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WEBHOOK_MUTANTS,
   ...ROOM_MUTANTS,
   ...TENANT_MUTANTS,
+  ...GATEWAY_LIST_MUTANTS,
   ...NOTIFICATION_MUTANTS,
   ...AUTOMATION_MUTANTS,
   ...REST_MUTANTS,

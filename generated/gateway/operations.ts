@@ -53,6 +53,10 @@ import type {
   FileVersion,
   FlagSet,
   Fork,
+  GatewayClaimPage,
+  GatewayId,
+  GatewayPage,
+  GatewayStatus,
   GithubBranchPage,
   GithubComment,
   GithubCommentPage,
@@ -171,6 +175,8 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  TakeoverMovePage,
+  TakeoverPage,
   Tenant,
   TenantId,
   TenantPage,
@@ -1678,6 +1684,65 @@ export type FlagsReadEnabledInput = Record<string, never>;
 
 export type FlagsReadEnabledResult = { status: 200; body: EnabledFlags };
 
+export interface GatewaysListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type GatewaysListResult = { status: 200; body: GatewayPage };
+
+export interface GatewaysReadInput {
+  gatewayId: GatewayId;
+}
+
+export type GatewaysReadResult = { status: 200; body: GatewayStatus };
+
+export interface GatewaysDrainInput {
+  gatewayId: GatewayId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type GatewaysDrainResult = { status: 202; body: GatewayStatus };
+
+export interface GatewaysListClaimsInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** The owner. All gateways by default. */
+  gatewayId?: GatewayId;
+  /** Kind of the claims, for example `session`. All by default. */
+  kind?: string;
+}
+
+export type GatewaysListClaimsResult = { status: 200; body: GatewayClaimPage };
+
+export interface GatewaysListTakeoversInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type GatewaysListTakeoversResult = { status: 200; body: TakeoverPage };
+
+export interface GatewaysListMovesInput {
+  gatewayId: GatewayId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type GatewaysListMovesResult = { status: 200; body: TakeoverMovePage };
+
 export type BillingBalanceInput = Record<string, never>;
 
 export type BillingBalanceResult = { status: 200; body: CreditBalance };
@@ -2815,6 +2880,30 @@ export interface FlagsOperations<Call> {
   readonly readEnabled: (input: FlagsReadEnabledInput, call: Call) => Promise<FlagsReadEnabledResult>;
 }
 
+export interface GatewaysOperations<Call> {
+  /** Lists the running gateways. */
+  readonly list: (input: GatewaysListInput, call: Call) => Promise<GatewaysListResult>;
+
+  /** Returns a running gateway. Fails with `NOT_FOUND` once it has ended. */
+  readonly read: (input: GatewaysReadInput, call: Call) => Promise<GatewaysReadResult>;
+
+  /**
+   * Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
+   * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
+   * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+   */
+  readonly drain: (input: GatewaysDrainInput, call: Call) => Promise<GatewaysDrainResult>;
+
+  /** Lists what the gateways own. */
+  readonly listClaims: (input: GatewaysListClaimsInput, call: Call) => Promise<GatewaysListClaimsResult>;
+
+  /** Lists the gateways that have ended recently, with those that took over from them. */
+  readonly listTakeovers: (input: GatewaysListTakeoversInput, call: Call) => Promise<GatewaysListTakeoversResult>;
+
+  /** Lists what other gateways have taken over from one that has ended. The list of a running gateway is empty. */
+  readonly listMoves: (input: GatewaysListMovesInput, call: Call) => Promise<GatewaysListMovesResult>;
+}
+
 export interface BillingOperations<Call> {
   /** Returns the credits of the tenant. */
   readonly balance: (input: BillingBalanceInput, call: Call) => Promise<BillingBalanceResult>;
@@ -3032,6 +3121,7 @@ export interface Operations<Call> {
   readonly webhooks: WebhooksOperations<Call>;
   readonly tenants: TenantsOperations<Call>;
   readonly flags: FlagsOperations<Call>;
+  readonly gateways: GatewaysOperations<Call>;
   readonly billing: BillingOperations<Call>;
   readonly automations: AutomationsOperations<Call>;
   readonly automationRuns: AutomationRunsOperations<Call>;

@@ -68,6 +68,8 @@ export const SCALARS = {
   FileId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name of a flag, for example `new-editor`. */
   FlagName: { pattern: "^[a-z][a-z0-9._-]{0,63}$" },
+  /** ID of a gateway. Each start of its process has a new one. */
+  GatewayId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name of a branch or tag. */
   GitReference: { pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$", minLength: 1, maxLength: 250 },
   /** Name of an account at GitHub. */

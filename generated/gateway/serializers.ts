@@ -36,6 +36,7 @@ import type {
   Budget,
   ChangedTurn,
   Checkout,
+  ClaimCount,
   CommandsUpdated,
   ConfigBatchResult,
   ConfigDeleted,
@@ -85,6 +86,11 @@ import type {
   Flag,
   FlagSet,
   FlagsChanged,
+  GatewayClaim,
+  GatewayClaimPage,
+  GatewayPage,
+  GatewayReference,
+  GatewayStatus,
   GithubBranch,
   GithubBranchPage,
   GithubComment,
@@ -225,6 +231,11 @@ import type {
   SpendingLimits,
   StateSnapshot,
   Steered,
+  Takeover,
+  TakeoverMove,
+  TakeoverMovePage,
+  TakeoverPage,
+  TakeoverReceiver,
   Tenant,
   TenantPage,
   TenantTotals,
@@ -904,6 +915,28 @@ export function serializeEnabledFlags(value: EnabledFlags): string {
   return "{\"flags\":" + (JSON.stringify(value.flags) ?? "null") + "}";
 }
 
+export function serializeGatewayPage(value: GatewayPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeGatewayStatus).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeGatewayStatus(value: GatewayStatus): string {
+  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"address\":" + (value.address === null ? "null" : JSON.stringify(value.address)) + ",\"version\":" + JSON.stringify(value.version) + ",\"state\":\"" + value.state + "\",\"startedAt\":\"" + value.startedAt + "\",\"lastBeatAt\":\"" + value.lastBeatAt + "\",\"owns\":" + `[${value.owns.map(serializeClaimCount).join(",")}]`;
+  if (value.runningTurns !== undefined) json += ",\"runningTurns\":" + jsonNumber(value.runningTurns);
+  return json + "}";
+}
+
+export function serializeGatewayClaimPage(value: GatewayClaimPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeGatewayClaim).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeTakeoverPage(value: TakeoverPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeTakeover).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeTakeoverMovePage(value: TakeoverMovePage): string {
+  return "{\"items\":" + `[${value.items.map(serializeTakeoverMove).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
 export function serializeCreditBalance(value: CreditBalance): string {
   return "{\"available\":" + JSON.stringify(value.available) + ",\"reserved\":" + JSON.stringify(value.reserved) + ",\"charged\":" + value.charged + ",\"mayGrant\":" + value.mayGrant + "}";
 }
@@ -1391,6 +1424,22 @@ export function serializeFlag(value: Flag): string {
   return json + "}";
 }
 
+export function serializeClaimCount(value: ClaimCount): string {
+  return "{\"kind\":" + JSON.stringify(value.kind) + ",\"count\":" + jsonNumber(value.count) + "}";
+}
+
+export function serializeGatewayClaim(value: GatewayClaim): string {
+  return "{\"kind\":" + JSON.stringify(value.kind) + ",\"id\":" + JSON.stringify(value.id) + ",\"tenantId\":" + (value.tenantId === null ? "null" : JSON.stringify(value.tenantId)) + ",\"owner\":" + serializeGatewayReference(value.owner) + "}";
+}
+
+export function serializeTakeover(value: Takeover): string {
+  return "{\"gateway\":" + serializeGatewayReference(value.gateway) + ",\"cause\":\"" + value.cause + "\",\"lastBeatAt\":\"" + value.lastBeatAt + "\",\"endedAt\":\"" + value.endedAt + "\",\"receivers\":" + `[${value.receivers.map(serializeTakeoverReceiver).join(",")}]` + "}";
+}
+
+export function serializeTakeoverMove(value: TakeoverMove): string {
+  return "{\"kind\":" + JSON.stringify(value.kind) + ",\"id\":" + JSON.stringify(value.id) + ",\"tenantId\":" + (value.tenantId === null ? "null" : JSON.stringify(value.tenantId)) + ",\"to\":" + serializeGatewayReference(value.to) + ",\"movedAt\":\"" + value.movedAt + "\"}";
+}
+
 export function serializeLedgerEntry(value: LedgerEntry): string {
   let json = "{\"id\":" + jsonNumber(value.id) + ",\"kind\":\"" + value.kind + "\",\"amount\":" + JSON.stringify(value.amount) + ",\"createdAt\":\"" + value.createdAt + "\"";
   if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
@@ -1559,6 +1608,14 @@ export function serializeMarkedText(value: MarkedText): string {
 
 export function serializeFacetCount(value: FacetCount): string {
   return "{\"value\":" + JSON.stringify(value.value) + ",\"count\":" + jsonNumber(value.count) + "}";
+}
+
+export function serializeGatewayReference(value: GatewayReference): string {
+  return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + "}";
+}
+
+export function serializeTakeoverReceiver(value: TakeoverReceiver): string {
+  return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"count\":" + jsonNumber(value.count) + "}";
 }
 
 export function serializeSpendingLimit(value: SpendingLimit): string {

@@ -41,6 +41,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
     { name: "rooms", holds: "realtime rooms for people's own applications", uses: ["automations", "configuration", "people"] },
     { name: "search", holds: "the search index of a tenant, and searches in it", uses: ["configuration", "skills"] },
     { name: "tenants", holds: "tenants and flags, as operators manage them", uses: ["people"] },
+    { name: "gateways", holds: "the gateways that serve the same data, as operators see and drain them" },
     { name: "transfer", holds: "exports and imports", uses: ["automations", "configuration", "people", "rooms", "skills"] },
     { name: "webhooks", holds: "webhooks to other systems", uses: ["journal"] },
     {

@@ -121,6 +121,7 @@ function urlOf({ path }: OperationModel, sessionId: string, query = ""): string 
     step: "work",
     tenantId: "globex",
     webhookId: randomUUID(),
+    gatewayId: randomUUID(),
     deliveryId: randomUUID(),
     itemId: randomUUID(),
   };

@@ -70,7 +70,7 @@ function call(
       .replace("{deliveryId}", deliveryId)
       .replace("{step}", "decide")
       .replace("{tenantId}", "globex")
-      .replace(/\{(export|import)Id\}/, id)
+      .replace(/\{(export|import|gateway)Id\}/, id)
       .replace("{iteration}", "1")
       .replace("{hash}", createHash("sha256").update("one").digest("hex"))
       .replace("{deviceId}", DEVICE)
@@ -150,7 +150,12 @@ test("every endpoint answers with its status, its headers, and a body of its typ
   await gateway.request("POST", "/api/v1/me/notifications/test", { token, body: { channel: "inbox" } });
   const inbox = (await (await gateway.request("GET", "/api/v1/inbox", { token })).json()) as InboxPage;
   const itemId = inbox.items[0]?.itemId ?? "";
+  const gateways = (await (await gateway.request("GET", "/api/v1/gateways", { token })).json()) as { items: [{ id: string }] };
+  const onGateway = { on: gateways.items[0].id };
   const given: Record<string, { on?: string } & Given> = {
+    "Gateways.read": onGateway,
+    "Gateways.drain": onGateway,
+    "Gateways.listMoves": onGateway,
     "Notifications.replace": { body: { timeZone: "Europe/Berlin" } },
     "Notifications.test": { body: { channel: "inbox" } },
     "Inbox.read": { on: itemId },
@@ -272,6 +277,7 @@ test("every endpoint answers with its status, its headers, and a body of its typ
     "Roles.delete",
     "Credentials.delete",
     "Invitations.delete",
+    "Gateways.drain",
   ];
   // These need an issuer or GitHub: server/e2e/identity/companies.long-test.ts and the tests of server/integrations/ call them.
   const elsewhere = /^SignInProviders\.(?!list)|^Integrations\.(write|delete)|^(Github|Checkouts)\./;

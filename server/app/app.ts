@@ -1,5 +1,5 @@
-import { randomUUID } from "node:crypto";
 import type { AddressInfo } from "node:net";
+import type { Drain } from "../gateways/drain.ts";
 import type { HttpListener } from "../http/http-listener.ts";
 import { removeEndedJobs } from "../jobs/job-retention.ts";
 import { Metrics } from "../observability/metrics.ts";
@@ -7,6 +7,7 @@ import type { OpenAccess } from "../people/access/open-access.ts";
 import { writeFact } from "../platform/facts.ts";
 import { type CoreOptions, openCore } from "./core.ts";
 import { DailySweep } from "./daily-sweep.ts";
+import { createGatewayParts } from "./gateways.ts";
 import { createOperations } from "./handlers.ts";
 import { createServices } from "./services.ts";
 import { createSessionParts } from "./session-parts.ts";
@@ -31,6 +32,8 @@ export interface App {
   opened: Promise<void>;
   /** Text for whoever started the gateway, null if there is none. It may contain a secret, so keep it out of the log. */
   notice: string | null;
+  /** Lets running turns end before a shutdown. Call `close` when it is done. */
+  drain: Pick<Drain, "begin" | "done">;
   /**
    * Shuts down gracefully: notifies clients, ends turns, and flushes the event log.
    *
@@ -51,7 +54,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const parts = createSessionParts(core);
   const services = createServices(core, parts);
   const tenants = createTenants(core, parts, services);
-  const transports = createTransports(core, parts, services, createOperations(core, parts, services, tenants), listener);
+  const gateways = createGatewayParts(core, parts, services, listener.address.port);
+  const transports = createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
   await parts.uploads.removeIncoming();
   await parts.hosts.reconnect();
   await transports.open();
@@ -72,10 +76,9 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   };
   const daily = new DailySweep({ gateways: core.gateways, platform: services.platform, sweep, now });
   // For commands on the same host.
-  const facts = { publicUrl: identity?.publicUrl ?? null, process: `${process.pid} ${randomUUID()}` };
-  for (const [name, value] of Object.entries(facts) as [keyof typeof facts, string | null][]) {
-    writeFact(services.platform, name, value).catch((error: unknown) => core.observer.warn("", "", "storing a fact failed", error));
-  }
+  writeFact(services.platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
+    core.observer.warn("", "", "storing a fact failed", error);
+  });
   const logged = (work: Promise<void>) => {
     work.catch((error: unknown) => core.observer.warn("", "", "a task in the background failed", error));
   };
@@ -109,6 +112,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     access: services.access,
     opened: opening,
     notice,
+    drain: gateways.drain,
     async close(reason, isHandedOver = false) {
       clearInterval(sweeping);
       transports.announceShutdown(reason);

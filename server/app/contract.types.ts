@@ -12,6 +12,7 @@ import type { MeOperations } from "../configuration/devices/me-operations.ts";
 import type { ProjectsOperations } from "../configuration/projects/projects-operations.ts";
 import type { SettingsOperations } from "../configuration/settings/settings-operations.ts";
 import type { CredentialsOperations } from "../credentials/credentials-operations.ts";
+import type { GatewaysOperations } from "../gateways/gateways-operations.ts";
 import type { CheckoutsOperations } from "../integrations/github/checkouts-operations.ts";
 import type { GithubOperations } from "../integrations/github/github-operations.ts";
 import type { IntegrationsOperations } from "../integrations/integrations-operations.ts";
@@ -102,6 +103,7 @@ export type RestServices = Fits<
     webhooks: WebhooksOperations;
     tenants: TenantsOperations;
     flags: FlagsOperations;
+    gateways: GatewaysOperations;
     exports: ExportsOperations;
     imports: ImportsOperations;
     signInProviders: SignInProvidersOperations;

@@ -44,6 +44,7 @@ import type { ClientCall } from "../websocket/client-call.ts";
 import { ConnectionService } from "../websocket/connection-service.ts";
 import { FilesOperations } from "../workspace/files-operations.ts";
 import type { Core } from "./core.ts";
+import type { GatewayParts } from "./gateways.ts";
 import { type Dependency, HealthOperations } from "./health-operations.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";
@@ -88,6 +89,7 @@ export function createOperations(
   { directory, eventLog, activity, uploads, budgets, provisions, hosts }: SessionParts,
   services: Services,
   tenants: Tenants,
+  gateways: GatewayParts,
 ): Operations<SessionCall> {
   const { storage, catalogue, metrics, log, now } = core;
   const checks = new AgentChecks({ catalogue, provisions, layout: storage.layout, now });
@@ -134,6 +136,7 @@ export function createOperations(
     webhooks: services.webhooks,
     tenants: tenants.operations,
     flags: tenants.flags,
+    gateways: gateways.operations,
     ...services.transfers,
     signInProviders: new SignInProvidersOperations(
       {
@@ -189,6 +192,7 @@ export function createOperations(
       dependencies: () => [
         ...dependencies(core, hosts, () => storage.check(eventLog.stalled), services),
         ...(core.config.bucket === null ? [] : [{ name: "object store", required: false, check: () => uploads.objects.check() }]),
+        ...(gateways.drain.hasBegun ? [{ name: "admission", required: true, check: () => gateways.drain.check() }] : []),
       ],
       metrics: () => metrics.text(),
       log,

@@ -13,6 +13,7 @@ import { NO_TRACING } from "../observability/tracing.ts";
 import { devVerifier, type TokenVerifier } from "../people/auth/authenticator.ts";
 import { type App, startApp } from "./app.ts";
 import { type Bootstrap, EXIT_FAILURE, orExit } from "./bootstrap.ts";
+import { recordProcess } from "./gateway-process.ts";
 
 /** Time before the end of `shutdownTime` at which the process exits even if the shutdown is not complete, in ms. */
 const SHUTDOWN_MARGIN_MS = 500;
@@ -52,6 +53,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     process.exit(EXIT_FAILURE);
   });
   endOnSignals(app, log);
+  await recordProcess(config.dataDir).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
   const mode = config.devMode ? ' (dev mode: everyone is the owner of tenant "dev")' : "";
@@ -112,7 +114,7 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
 
 function endOnSignals(app: App, log: Logger): void {
   let ending = false;
-  const end = async (signal: NodeJS.Signals) => {
+  const end = async (signal?: NodeJS.Signals) => {
     // A second signal forces an immediate exit.
     if (ending) process.exit(EXIT_FAILURE);
     ending = true;
@@ -127,6 +129,8 @@ function endOnSignals(app: App, log: Logger): void {
   process.on("SIGTERM", end);
   process.on("SIGINT", end);
   process.on("SIGUSR2", end);
+  process.on("SIGQUIT", () => app.drain.begin());
+  void app.drain.done.then(() => (ending ? undefined : end()));
 }
 
 /** Replaces this process by a new gateway with the same arguments and environment. Where Node.js cannot do that, a supervisor has to. */

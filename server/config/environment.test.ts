@@ -50,6 +50,8 @@ function problemsOf(env: Env): readonly string[] {
 test("an empty environment starts dev mode on a loopback address", () => {
   expect(readConfig({})).toEqual({
     creditGrants: "tenant",
+    drainTime: 600_000,
+    drainDelay: 3000,
     port: 8080,
     host: "127.0.0.1",
     dataDir: "./data",
@@ -136,6 +138,10 @@ test.each<[Env, Partial<Config>]>([
   [
     { RATE_LIMIT_READ: "600", RATE_LIMIT_EXPENSIVE: "1" },
     { readLimit: 600, expensiveLimit: 1 },
+  ],
+  [
+    { DRAIN_TIME: "86400000", DRAIN_DELAY: "0" },
+    { drainTime: 86_400_000, drainDelay: 0 },
   ],
   [{ TRUSTED_PROXIES: "127.0.0.1, ::1 ,10.0.0.0/8," }, { trustedProxies: ["127.0.0.1", "::1", "10.0.0.0/8"] }],
   [{ PUBLIC_URL: "https://example.com/gateway/" }, { publicUrl: "https://example.com/gateway/" }],

@@ -1,3 +1,4 @@
+import { type DrainConfig, readDrain } from "./drain.ts";
 import { type EmbeddingConfig, readEmbedding } from "./embedding.ts";
 import { type EncryptionKeyConfig, readEncryptionKeys } from "./encryption.ts";
 import { type IdentityConfig, readIdentity } from "./identity.ts";
@@ -15,6 +16,7 @@ import { type Env, flag, oneOf } from "./variables.ts";
 /** Gateway configuration, read from environment variables. */
 export interface Config
   extends NetworkConfig,
+    DrainConfig,
     RateLimitConfig,
     IdentityConfig,
     StoreConfig,
@@ -80,6 +82,7 @@ export function readConfig(variables: Env): Config {
       oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",
     operators: env["OPERATORS"] ? env["OPERATORS"].split(",").flatMap((userId) => userId.trim() || []) : null,
     ...readNetwork(env, devMode, problems),
+    ...readDrain(env, problems),
     ...readRateLimits(env, problems),
     ...readIdentity(env, devMode, problems),
     ...readStore(env, devMode, problems),

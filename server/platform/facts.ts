@@ -2,7 +2,7 @@ import type { PlatformDatabase } from "./platform-database.ts";
 
 /**
  * - `memberships`: set once the index has the members of all registries
- * - `process`: ID of the gateway's process, and an ID of this start
+ * - `process`: ID of the gateway's process, and an ID of its start; only earlier versions write it
  * - `publicUrl`: URL at which people sign in; none if they sign in elsewhere
  * - `pushKeys`: key pair with which push messages are signed, as JSON
  * - `sweptAt`: time at which a gateway of a cluster last began to remove old data and finished, in Unix milliseconds

@@ -6,6 +6,7 @@ import type { Statement } from "../storage/requests.ts";
 interface PlatformJournalData {
   "account.recovery_created": Readonly<Record<string, never>>;
   "flags.changed": { readonly names: readonly string[] };
+  "gateway.drain_requested": { readonly name: string };
   "mail_domain.confirmed": { readonly tenantId: string };
   "mail_domain.removed": { readonly tenantId: string };
   "operator.invited": { readonly tenantId: string };

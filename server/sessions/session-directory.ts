@@ -65,6 +65,7 @@ export class SessionDirectory {
   readonly #options: SessionDirectoryOptions;
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
+  #isDraining = false;
 
   constructor(options: SessionDirectoryOptions) {
     this.#options = options;
@@ -233,6 +234,14 @@ export class SessionDirectory {
     return withoutFailed([...this.#sessions].flatMap(([key, session]) => (key.startsWith(prefix) ? [session] : [])));
   }
 
+  /** Lets no session start a further turn, including those that are loaded later. Returns the sessions in memory. */
+  async drain(): Promise<SessionRuntime[]> {
+    this.#isDraining = true;
+    const sessions = await this.all();
+    for (const session of sessions) session.drain();
+    return sessions;
+  }
+
   /** Drops a session from memory. */
   forget(tenantId: string, sessionId: string): void {
     this.#sessions.delete(keyOf(tenantId, sessionId));
@@ -346,7 +355,7 @@ export class SessionDirectory {
     const entry = catalogue.outliving(record.agentType);
     const warn = (message: string, error: unknown) => this.#options.warn(tenantId, record.id, message, error);
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns });
-    return new SessionRuntime({
+    const runtime = new SessionRuntime({
       record,
       log,
       openTurns,
@@ -367,6 +376,8 @@ export class SessionDirectory {
         warn,
       },
     });
+    if (this.#isDraining) runtime.drain();
+    return runtime;
   }
 
   async #lastEvent(sessionId: string, type: SettingsEventType): Promise<DurableEvent | undefined> {

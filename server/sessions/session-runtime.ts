@@ -445,6 +445,16 @@ export class SessionRuntime {
     while (!isDown(this.#state)) await this.#nextStatusChange();
   }
 
+  /** Starts no further turn. Queued turns wait for the next gateway. */
+  drain(): void {
+    this.#dispatch({ kind: "drain" });
+  }
+
+  /** Resolves when no turn is running. */
+  async whenNoTurnRuns(): Promise<void> {
+    while (this.#state.active !== null) await this.nextAnswer();
+  }
+
   /** Reopens a closed session, for example after it was unarchived. */
   reopen(): void {
     this.#dispatch({ kind: "reopen" });

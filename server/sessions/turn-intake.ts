@@ -97,6 +97,9 @@ export class TurnIntake {
       throw new GatewayError(rejection, "A turn is already running. Wait for its end, stop it, or set whenBusy.");
     if (rejection !== null)
       throw new GatewayError(rejection, `The queue is full: it holds at most ${LIMITS.queuedTurns} turns. Wait until one has started.`);
+    const { isDraining, active } = this.#options.state();
+    // Behind a running turn it is queued, and the next gateway starts it.
+    if (isDraining && active === null) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the turn again later.");
     if (this.#options.state().closing !== null) throw new GatewayError("INVALID_STATE", "The session is closing.");
     const before = turnsBefore(this.#options.state(), this.#recording);
     const queued = before > 0 && request.whenBusy !== "interrupt";

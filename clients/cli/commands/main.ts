@@ -79,6 +79,10 @@ const RUN: Readonly<Record<string, (line: CommandLine) => Promise<ExitCode>>> = 
   "flags set": async (line) => (await import("./flags.ts")).set(line),
   "flags delete": async (line) => (await import("./flags.ts")).deleteFlag(line),
   "flags enabled": async (line) => (await import("./flags.ts")).enabled(line),
+  "gateways list": async (line) => (await import("./gateways.ts")).list(line),
+  "gateways claims": async (line) => (await import("./gateways.ts")).claims(line),
+  "gateways takeovers": async (line) => (await import("./gateways.ts")).takeovers(line),
+  drain: async (line) => (await import("./gateways.ts")).drain(line),
   "webhooks list": async (line) => (await import("./webhooks.ts")).list(line),
   "webhooks create": async (line) => (await import("./webhooks.ts")).create(line),
   "webhooks test": async (line) => (await import("./webhooks.ts")).test(line),
@@ -135,6 +139,7 @@ const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
 const PROGRAMS: Readonly<Record<string, string>> = {
   start: "server/main",
   doctor: "server/app/doctor/main",
+  drain: "server/app/drain/main",
   restart: "server/app/restart/main",
   "agent-host": "server/app/agent-host/main",
   operator: "server/app/operator/main",
@@ -154,7 +159,7 @@ async function main(args: readonly string[]): Promise<string | null> {
   try {
     const line = CommandLine.read(command, args.slice(command.name.split(" ").length), process.env);
     if (line === null) process.stdout.write(helpOf(command.name, process.stdout.columns));
-    else if (firstWordOf(command) in PROGRAMS) return gatewayProgram(firstWordOf(command), line);
+    else if (isOnHost(command, line)) return gatewayProgram(firstWordOf(command), line);
     else process.exitCode = await run(command, line);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -188,6 +193,14 @@ function helpWithout(args: readonly string[]): ExitCode {
   const problem = `Unknown command: ${group === "" ? "" : `${group} `}${unknown}.\n${helpHint(group)}`;
   process.stderr.write(unknown === "" ? helpOfAll(group, process.stderr.columns) : problem);
   return EXIT.usage;
+}
+
+/** Whether a program of the gateway runs the command. @throws UsageError */
+function isOnHost(command: Command, line: CommandLine): boolean {
+  if (command.name !== "drain") return firstWordOf(command) in PROGRAMS;
+  if (line.argument(0) !== "") return false;
+  if (line.text("url") !== undefined) throw new UsageError("Name the gateway to drain. List them with: diminuendo gateways list");
+  return true;
 }
 
 function firstWordOf({ name }: Command): string {

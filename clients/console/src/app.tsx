@@ -108,6 +108,7 @@ const LATER = {
   keys: async () => (await import("./access/keys-page.tsx")).KeysPage,
   integrations: async () => (await import("./integrations/integrations-page.tsx")).IntegrationsPage,
   tenants: async () => (await import("./tenants/tenants-page.tsx")).TenantsPage,
+  gateways: async () => (await import("./gateways/gateways-page.tsx")).GatewaysPage,
   uploads: async () => (await import("./uploads/uploads-page.tsx")).UploadsPage,
   moving: async () => (await import("./moving/moving-page.tsx")).MovingPage,
   webhooks: async () => (await import("./webhooks/webhooks-page.tsx")).WebhooksPage,

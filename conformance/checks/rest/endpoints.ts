@@ -35,6 +35,7 @@ const OTHERS: Readonly<Record<string, string>> = {
   runId: UNKNOWN,
   step: "work",
   tenantId: "nobody",
+  gatewayId: UNKNOWN,
   webhookId: UNKNOWN,
   deliveryId: UNKNOWN,
   integration: "nothing",

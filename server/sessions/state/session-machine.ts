@@ -74,6 +74,7 @@ export type Input =
   | { readonly kind: "agent_exited"; readonly failure: TurnFailure | null }
   | { readonly kind: "idle" }
   | { readonly kind: "close"; readonly reason: ClosingReason }
+  | { readonly kind: "drain" }
   | { readonly kind: "reopen" };
 
 /** Settings or commands reported by the agent. */
@@ -166,6 +167,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       builder.set({ closing: input.reason });
       close(builder, input.reason);
       break;
+    case "drain":
+      builder.set({ isDraining: true });
+      break;
     case "reopen":
       builder.set({ closing: null });
       break;
@@ -184,7 +188,7 @@ function startNext(builder: StepBuilder, now: number): void {
   for (;;) {
     const { state } = builder;
     const [turn, ...rest] = state.queue;
-    if (turn === undefined || state.active !== null || state.closing !== null) return;
+    if (turn === undefined || state.active !== null || state.closing !== null || state.isDraining) return;
     // A turn may start while the agent is already starting.
     if (!isDown(state) && state.status !== "activating" && state.status !== "ready") return;
     builder.set({ queue: rest });

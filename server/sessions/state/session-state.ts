@@ -58,6 +58,8 @@ export interface SessionState {
   readonly requests: ReadonlyMap<string, OpenRequest>;
   /** Set while the session is closing or closed: no turn and no agent starts. Otherwise null. */
   readonly closing: ClosingReason | null;
+  /** Whether the gateway is being drained: the running turn continues, but no queued one starts. */
+  readonly isDraining: boolean;
   /** Number of times the agent was started. Identifies the latest start. */
   readonly activations: number;
   /** Whether the agent that is starting was requested independently of a turn. */
@@ -117,6 +119,7 @@ export function initialState(
     withdrawn,
     requests: new Map(),
     closing,
+    isDraining: false,
     activations: 0,
     isAgentWanted: false,
     settings: null,

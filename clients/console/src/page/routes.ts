@@ -15,6 +15,7 @@ const ADDRESSES = {
   moving: "settings/export",
   webhooks: "settings/webhooks",
   tenants: "settings/tenants",
+  gateways: "settings/gateways",
   credentials: "settings/credentials",
   usage: "settings/usage",
   projects: "settings/projects",

@@ -33,6 +33,7 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
     { page: "moving", name: text.moving, isShown: may("session:read") },
     { page: "audit", name: text.audit, isShown: may("audit:read") },
     { page: "tenants", name: text.tenants, isShown: isOperator },
+    { page: "gateways", name: text.gateways, isShown: isOperator },
   ] as const;
   const tabs = (
     <nav class="tabs all" aria-label={text.settings}>

@@ -243,6 +243,7 @@ export const text = {
   moving: "Export and import",
   webhooks: "Webhooks",
   tenants: "Tenants",
+  gateways: "Gateways",
   credentials: "Credentials",
   jobs: "Jobs",
   audit: "Audit",

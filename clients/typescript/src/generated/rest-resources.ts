@@ -57,6 +57,11 @@ import type {
   FileVersion,
   FlagSet,
   Fork,
+  GatewayClaim,
+  GatewayClaimPage,
+  GatewayId,
+  GatewayPage,
+  GatewayStatus,
   GithubBranch,
   GithubBranchPage,
   GithubComment,
@@ -186,6 +191,10 @@ import type {
   SkillScope,
   StepDecision,
   StepName,
+  Takeover,
+  TakeoverMove,
+  TakeoverMovePage,
+  TakeoverPage,
   Tenant,
   TenantId,
   TenantPage,
@@ -1406,6 +1415,53 @@ export interface FlagsWriteParams {
 }
 
 export type FlagsReadEnabledParams = Record<never, never>;
+
+export interface GatewaysListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface GatewaysReadParams {
+  readonly gatewayId: GatewayId;
+}
+
+export interface GatewaysDrainParams {
+  readonly gatewayId: GatewayId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface GatewaysListClaimsParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** The owner. All gateways by default. */
+  readonly gatewayId?: GatewayId;
+  /** Kind of the claims, for example `session`. All by default. */
+  readonly kind?: string;
+}
+
+export interface GatewaysListTakeoversParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface GatewaysListMovesParams {
+  readonly gatewayId: GatewayId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
 
 export type BillingBalanceParams = Record<never, never>;
 
@@ -3382,6 +3438,70 @@ export class FlagsRest {
   }
 }
 
+export class GatewaysRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the running gateways.
+   *
+   * `GET /api/v1/gateways`.
+   */
+  list(input: GatewaysListParams = {}, options?: RequestOptions): RestPages<GatewayPage, GatewayStatus> {
+    return this.#rest.pages<GatewayPage, GatewayStatus>({"method":"GET","path":"/api/v1/gateways","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Returns a running gateway. Fails with `NOT_FOUND` once it has ended.
+   *
+   * `GET /api/v1/gateways/{gatewayId}`.
+   */
+  read(input: GatewaysReadParams, options?: RequestOptions): Promise<Answer<GatewayStatus>> {
+    return this.#rest.request<GatewayStatus>({"method":"GET","path":"/api/v1/gateways/{gatewayId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
+   * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
+   * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+   *
+   * `POST /api/v1/gateways/{gatewayId}/drain`.
+   */
+  drain(input: GatewaysDrainParams, options?: RequestOptions): Promise<Answer<GatewayStatus>> {
+    return this.#rest.request<GatewayStatus>({"method":"POST","path":"/api/v1/gateways/{gatewayId}/drain","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Lists what the gateways own.
+   *
+   * `GET /api/v1/claims`.
+   */
+  listClaims(input: GatewaysListClaimsParams = {}, options?: RequestOptions): RestPages<GatewayClaimPage, GatewayClaim> {
+    return this.#rest.pages<GatewayClaimPage, GatewayClaim>({"method":"GET","path":"/api/v1/claims","body":"json","query":["limit","cursor","gatewayId","kind"]}, input, options);
+  }
+
+  /**
+   * Lists the gateways that have ended recently, with those that took over from them.
+   *
+   * `GET /api/v1/takeovers`.
+   */
+  listTakeovers(input: GatewaysListTakeoversParams = {}, options?: RequestOptions): RestPages<TakeoverPage, Takeover> {
+    return this.#rest.pages<TakeoverPage, Takeover>({"method":"GET","path":"/api/v1/takeovers","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Lists what other gateways have taken over from one that has ended. The list of a running gateway is empty.
+   *
+   * `GET /api/v1/takeovers/{gatewayId}/moves`.
+   */
+  listMoves(input: GatewaysListMovesParams, options?: RequestOptions): RestPages<TakeoverMovePage, TakeoverMove> {
+    return this.#rest.pages<TakeoverMovePage, TakeoverMove>({"method":"GET","path":"/api/v1/takeovers/{gatewayId}/moves","body":"json","query":["limit","cursor"]}, input, options);
+  }
+}
+
 export class BillingRest {
   readonly #rest: RestCaller;
 
@@ -3912,6 +4032,7 @@ export class RestResources {
   readonly webhooks: WebhooksRest;
   readonly tenants: TenantsRest;
   readonly flags: FlagsRest;
+  readonly gateways: GatewaysRest;
   readonly billing: BillingRest;
   readonly automations: AutomationsRest;
   readonly automationRuns: AutomationRunsRest;
@@ -3952,6 +4073,7 @@ export class RestResources {
     this.webhooks = new WebhooksRest(rest);
     this.tenants = new TenantsRest(rest);
     this.flags = new FlagsRest(rest);
+    this.gateways = new GatewaysRest(rest);
     this.billing = new BillingRest(rest);
     this.automations = new AutomationsRest(rest);
     this.automationRuns = new AutomationRunsRest(rest);

@@ -624,6 +624,14 @@ export interface Checkout {
   commit?: string;
 }
 
+/** Number of the things of one kind that a gateway owns. */
+export interface ClaimCount {
+  /** Kind of the claims, for example `session`. New versions of the gateway add kinds. */
+  kind: string;
+  /** Number of claims; at least 1. */
+  count: Count;
+}
+
 /** Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value. */
 export type ClientEventId = string;
 
@@ -1529,6 +1537,67 @@ export interface Fork {
   seq?: number;
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
+}
+
+/** Something that a gateway owns. A session that nobody has used for a minute has no owner. */
+export interface GatewayClaim {
+  /** Kind, for example `session`. New versions of the gateway add kinds. */
+  kind: string;
+  /** Identifies it among those of its kind; for a session, the session's ID. */
+  id: string;
+  /** Null if it belongs to no tenant. */
+  tenantId: TenantId | null;
+  /** The gateway that owns it. */
+  owner: GatewayReference;
+}
+
+/** A page of claims, ordered by kind and ID. */
+export interface GatewayClaimPage {
+  /** Items of this page. */
+  items: GatewayClaim[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** ID of a gateway. Each start of its process has a new one. */
+export type GatewayId = string;
+
+/** A page of running gateways, ordered by name. */
+export interface GatewayPage {
+  /** Items of this page. */
+  items: GatewayStatus[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Identifies a gateway for programs and for people. */
+export interface GatewayReference {
+  id: GatewayId;
+  /** Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name. */
+  name: string;
+}
+
+/** State of a running gateway. */
+export type GatewayState = "serving" | "draining" | "silent";
+
+/** A running gateway. */
+export interface GatewayStatus {
+  id: GatewayId;
+  /** Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name. */
+  name: string;
+  /** URL at which other gateways reach it. Null for a gateway without `DATABASE_URL`, which has its data to itself. */
+  address: string | null;
+  /** Version of the program. */
+  version: string;
+  state: GatewayState;
+  /** Time at which its process started. */
+  startedAt: Instant;
+  /** Time at which it last reported to the database that it is alive. The current time for a gateway without `DATABASE_URL`. */
+  lastBeatAt: Instant;
+  /** Numbers of its claims, ordered by kind. */
+  owns: ClaimCount[];
+  /** Number of the turns that it runs. Absent if the gateway does not answer. */
+  runningTurns?: Count;
 }
 
 /** Returns events of the session's log, oldest first. */
@@ -4825,6 +4894,61 @@ export interface SubscribeRoom {
   roomId: RoomAddress;
   /** Names of the events to receive from now on. */
   events: RoomSubscriptions;
+}
+
+/** The end of a gateway, after which others have taken over what it owned. */
+export interface Takeover {
+  /** The gateway that has ended. */
+  gateway: GatewayReference;
+  cause: TakeoverCause;
+  /** Time at which the gateway last reported that it was alive. */
+  lastBeatAt: Instant;
+  /** Time from which the gateway could no longer write. */
+  endedAt: Instant;
+  /** Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue. */
+  receivers: TakeoverReceiver[];
+}
+
+/** Way in which a gateway ended. */
+export type TakeoverCause = "lost" | "left";
+
+/** Something that has changed its owner in a takeover. */
+export interface TakeoverMove {
+  /** Kind, for example `session`. New versions of the gateway add kinds. */
+  kind: string;
+  /** Identifies it among those of its kind; for a session, the session's ID. */
+  id: string;
+  /** Null if it belongs to no tenant. */
+  tenantId: TenantId | null;
+  /** The gateway that has taken it over. */
+  to: GatewayReference;
+  /** Time at which it was taken over. */
+  movedAt: Instant;
+}
+
+/** A page of the moves of a takeover, ordered by kind and ID. */
+export interface TakeoverMovePage {
+  /** Items of this page. */
+  items: TakeoverMove[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** A page of takeovers, newest first. */
+export interface TakeoverPage {
+  /** Items of this page. */
+  items: Takeover[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** A gateway that has taken over claims of another one. */
+export interface TakeoverReceiver {
+  id: GatewayId;
+  /** Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name. */
+  name: string;
+  /** Number of claims that it has taken over. */
+  count: Count;
 }
 
 /** A tenant as operators see it. It contains nothing that the tenant's people or agents wrote. */

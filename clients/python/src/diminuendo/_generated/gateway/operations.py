@@ -94,6 +94,11 @@ from .types import (
     FileVersion,
     Flag,
     FlagSet,
+    GatewayClaim,
+    GatewayClaimPage,
+    GatewayId,
+    GatewayPage,
+    GatewayStatus,
     GitReference,
     GithubBranch,
     GithubBranchPage,
@@ -215,6 +220,10 @@ from .types import (
     SkillPage,
     SpendingLimits,
     StepName,
+    Takeover,
+    TakeoverMove,
+    TakeoverMovePage,
+    TakeoverPage,
     Tenant,
     TenantId,
     TenantName,
@@ -6020,6 +6029,276 @@ class FlagsOperations:
         return body
 
 
+class GatewaysOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> GatewayPage:
+        """Lists the running gateways.
+
+        `GET /api/v1/gateways`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/gateways",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: GatewayPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[GatewayStatus]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/gateways",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def read(
+        self,
+        *,
+        gateway_id: GatewayId,
+    ) -> GatewayStatus:
+        """Returns a running gateway. Fails with `NOT_FOUND` once it has ended.
+
+        `GET /api/v1/gateways/{gatewayId}`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/gateways/{gatewayId}",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: GatewayStatus = answer.body
+        return body
+
+    async def drain(
+        self,
+        *,
+        gateway_id: GatewayId,
+        idempotency_key: Optional[str] = None,
+    ) -> GatewayStatus:
+        """Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
+        `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
+        `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+
+        `POST /api/v1/gateways/{gatewayId}/drain`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/gateways/{gatewayId}/drain",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: GatewayStatus = answer.body
+        return body
+
+    async def list_claims(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        gateway_id: Optional[GatewayId] = None,
+        kind: Optional[str] = None,
+    ) -> GatewayClaimPage:
+        """Lists what the gateways own.
+
+        `GET /api/v1/claims`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - gateway_id: The owner. All gateways by default.
+        - kind: Kind of the claims, for example `session`. All by default.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/claims",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "gatewayId": gateway_id,
+                    "kind": kind,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: GatewayClaimPage = answer.body
+        return body
+
+    def list_claims_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        gateway_id: Optional[GatewayId] = None,
+        kind: Optional[str] = None,
+    ) -> AsyncIterator[GatewayClaim]:
+        """Iterates over all items of `list_claims` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/claims",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "gatewayId": gateway_id,
+                    "kind": kind,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def list_takeovers(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TakeoverPage:
+        """Lists the gateways that have ended recently, with those that took over from them.
+
+        `GET /api/v1/takeovers`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/takeovers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TakeoverPage = answer.body
+        return body
+
+    def list_takeovers_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[Takeover]:
+        """Iterates over all items of `list_takeovers` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/takeovers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def list_moves(
+        self,
+        *,
+        gateway_id: GatewayId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TakeoverMovePage:
+        """Lists what other gateways have taken over from one that has ended. The list of a running gateway is empty.
+
+        `GET /api/v1/takeovers/{gatewayId}/moves`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/takeovers/{gatewayId}/moves",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TakeoverMovePage = answer.body
+        return body
+
+    def list_moves_all(
+        self,
+        *,
+        gateway_id: GatewayId,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[TakeoverMove]:
+        """Iterates over all items of `list_moves` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/takeovers/{gatewayId}/moves",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
 class BillingOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -7891,6 +8170,7 @@ class GatewayOperations:
         self.webhooks = WebhooksOperations(requester)
         self.tenants = TenantsOperations(requester)
         self.flags = FlagsOperations(requester)
+        self.gateways = GatewaysOperations(requester)
         self.billing = BillingOperations(requester)
         self.automations = AutomationsOperations(requester)
         self.automation_runs = AutomationRunsOperations(requester)

@@ -1559,6 +1559,15 @@ class Checkout(TypedDict):
     """Hash of the latest commit. Absent if there is none."""
 
 
+class ClaimCount(TypedDict):
+    """Number of the things of one kind that a gateway owns."""
+
+    kind: str
+    """Kind of the claims, for example `session`. New versions of the gateway add kinds."""
+    count: Count
+    """Number of claims; at least 1."""
+
+
 ClientEventId: TypeAlias = str
 """Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value."""
 
@@ -3093,6 +3102,78 @@ class Fork(TypedDict):
     """Sequence number of the last event to copy. By default, the whole log is copied."""
     name: NotRequired[SessionName]
     """Name of the new session. By default that of the original session."""
+
+
+GatewayId: TypeAlias = str
+"""ID of a gateway. Each start of its process has a new one."""
+
+
+class GatewayReference(TypedDict):
+    """Identifies a gateway for programs and for people."""
+
+    id: GatewayId
+    name: str
+    """Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name."""
+
+
+class GatewayClaim(TypedDict):
+    """Something that a gateway owns. A session that nobody has used for a minute has no owner."""
+
+    kind: str
+    """Kind, for example `session`. New versions of the gateway add kinds."""
+    id: str
+    """Identifies it among those of its kind; for a session, the session's ID."""
+    tenantId: Optional[TenantId]
+    """Null if it belongs to no tenant."""
+    owner: GatewayReference
+    """The gateway that owns it."""
+
+
+class GatewayClaimPage(TypedDict):
+    """A page of claims, ordered by kind and ID."""
+
+    items: list[GatewayClaim]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+GatewayState: TypeAlias = Literal[
+    "serving",
+    "draining",
+    "silent",
+]
+"""State of a running gateway."""
+
+
+class GatewayStatus(TypedDict):
+    """A running gateway."""
+
+    id: GatewayId
+    name: str
+    """Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name."""
+    address: Optional[str]
+    """URL at which other gateways reach it. Null for a gateway without `DATABASE_URL`, which has its data to itself."""
+    version: str
+    """Version of the program."""
+    state: GatewayState
+    startedAt: Instant
+    """Time at which its process started."""
+    lastBeatAt: Instant
+    """Time at which it last reported to the database that it is alive. The current time for a gateway without `DATABASE_URL`."""
+    owns: list[ClaimCount]
+    """Numbers of its claims, ordered by kind."""
+    runningTurns: NotRequired[Count]
+    """Number of the turns that it runs. Absent if the gateway does not answer."""
+
+
+class GatewayPage(TypedDict):
+    """A page of running gateways, ordered by name."""
+
+    items: list[GatewayStatus]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 class GetEvents(TypedDict):
@@ -5482,6 +5563,70 @@ class SubscribeRoom(TypedDict):
     roomId: RoomAddress
     events: RoomSubscriptions
     """Names of the events to receive from now on."""
+
+
+TakeoverCause: TypeAlias = Literal[
+    "lost",
+    "left",
+]
+"""Way in which a gateway ended."""
+
+
+class TakeoverReceiver(TypedDict):
+    """A gateway that has taken over claims of another one."""
+
+    id: GatewayId
+    name: str
+    """Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name."""
+    count: Count
+    """Number of claims that it has taken over."""
+
+
+class Takeover(TypedDict):
+    """The end of a gateway, after which others have taken over what it owned."""
+
+    gateway: GatewayReference
+    """The gateway that has ended."""
+    cause: TakeoverCause
+    lastBeatAt: Instant
+    """Time at which the gateway last reported that it was alive."""
+    endedAt: Instant
+    """Time from which the gateway could no longer write."""
+    receivers: list[TakeoverReceiver]
+    """Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue."""
+
+
+class TakeoverMove(TypedDict):
+    """Something that has changed its owner in a takeover."""
+
+    kind: str
+    """Kind, for example `session`. New versions of the gateway add kinds."""
+    id: str
+    """Identifies it among those of its kind; for a session, the session's ID."""
+    tenantId: Optional[TenantId]
+    """Null if it belongs to no tenant."""
+    to: GatewayReference
+    """The gateway that has taken it over."""
+    movedAt: Instant
+    """Time at which it was taken over."""
+
+
+class TakeoverMovePage(TypedDict):
+    """A page of the moves of a takeover, ordered by kind and ID."""
+
+    items: list[TakeoverMove]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class TakeoverPage(TypedDict):
+    """A page of takeovers, newest first."""
+
+    items: list[Takeover]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 TenantState: TypeAlias = Literal[

@@ -1,0 +1,37 @@
+import type { JSX } from "preact";
+import type { GatewayClaim } from "../../../typescript/src/index.ts";
+import { sessions } from "../gateway/sessions.ts";
+import { gatewaysText as text } from "../texts/gateways.ts";
+import { Link } from "../ui/link.tsx";
+
+type Subject = Omit<GatewayClaim, "owner">;
+
+/** Names something that a gateway owns. Sessions of the person's own tenant have their name, and a link. */
+export function ClaimName({ claim: { kind, id, tenantId } }: { claim: Subject }): JSX.Element {
+  const name = kind === "session" ? sessions.value?.get(id)?.session.name : undefined;
+  return (
+    <span class="claim-name">
+      {name === undefined ? (
+        <span>
+          {text.kind(kind)} <span class="mono">{id}</span>
+        </span>
+      ) : (
+        <Link to={{ page: "conversation", sessionId: id }}>
+          <bdi>{name}</bdi>
+        </Link>
+      )}
+      {tenantId !== null && tenantId !== id && <span class="soft">{text.inTenant(tenantId)}</span>}
+    </span>
+  );
+}
+
+/** Last row of a list that has further items. */
+export function MoreRow({ onClick }: { onClick: (() => void) | null }): JSX.Element | null {
+  return onClick === null ? null : (
+    <div class="setting">
+      <button type="button" class="button" onClick={onClick}>
+        {text.showMore}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { GatewayStatus } from "../../../typescript/src/index.ts";
+import { ListSection } from "../access/list-section.tsx";
+import { rest } from "../gateway/rest.ts";
+import { gatewaysText as text } from "../texts/gateways.ts";
+import { ClaimName, MoreRow } from "./claim-parts.tsx";
+import { useWatched } from "./use-watched.ts";
+
+/** Number of claims that are shown at first. */
+const CLAIMS = 20;
+
+/** The sessions and other things that the gateways own. */
+export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[] }): JSX.Element {
+  const [chosen, choose] = useState("");
+  const gatewayId = gateways.some(({ id }) => id === chosen) ? chosen : "";
+  const claims = useWatched((page) => rest.gateways.listClaims({ ...page, ...(gatewayId === "" ? {} : { gatewayId }) }), CLAIMS, [
+    gatewayId,
+  ]);
+  const filter = (
+    <select
+      class="input job-filter"
+      aria-label={text.owner}
+      value={gatewayId}
+      onChange={({ currentTarget }) => choose(currentTarget.value)}
+    >
+      <option value="">{text.allGateways}</option>
+      {gateways.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <ListSection
+      title={text.claims}
+      description={text.claimsWhy}
+      list={claims}
+      empty={text.noClaims}
+      action={filter}
+      footer={<MoreRow onClick={claims.showMore} />}
+    >
+      {(claim) => (
+        <div key={`${claim.kind}/${claim.id}`} class="setting claim">
+          <ClaimName claim={claim} />
+          <span>{claim.owner.name}</span>
+        </div>
+      )}
+    </ListSection>
+  );
+}

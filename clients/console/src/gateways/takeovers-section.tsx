@@ -1,0 +1,70 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Takeover } from "../../../typescript/src/index.ts";
+import { ListSection } from "../access/list-section.tsx";
+import { rest } from "../gateway/rest.ts";
+import { clockTime } from "../texts/format.ts";
+import { gatewaysText as text } from "../texts/gateways.ts";
+import { Failure } from "../ui/failure.tsx";
+import { Dot } from "../ui/status.tsx";
+import { ClaimName, MoreRow } from "./claim-parts.tsx";
+import { useWatched } from "./use-watched.ts";
+
+/** Numbers of takeovers, and of the moves of one, that are shown at first. */
+const TAKEOVERS = 5;
+const MOVES = 10;
+
+/** The gateways that have ended, and where their sessions went. The moves of the latest one are open. */
+export function TakeoversSection(): JSX.Element {
+  const takeovers = useWatched((page) => rest.gateways.listTakeovers(page), TAKEOVERS);
+  return (
+    <ListSection title={text.takeovers} list={takeovers} empty={text.noTakeovers} footer={<MoreRow onClick={takeovers.showMore} />}>
+      {(takeover) => <TakeoverRow key={takeover.gateway.id} takeover={takeover} isLatest={takeover === takeovers.value?.[0]} />}
+    </ListSection>
+  );
+}
+
+function TakeoverRow({ takeover, isLatest }: { takeover: Takeover; isLatest: boolean }): JSX.Element {
+  const { gateway, cause, lastBeatAt, endedAt, receivers } = takeover;
+  const [isOpen, setOpen] = useState(isLatest);
+  const facts = [
+    ...(cause === "lost" ? [text.noticed(Date.parse(endedAt) - Date.parse(lastBeatAt))] : []),
+    ...(receivers.length === 0 ? [text.nothingMoved] : receivers.map(({ name, count }) => text.took(name, count))),
+  ];
+  return (
+    <div class="setting job">
+      <div class="job-body">
+        <p class="job-name">
+          <Dot state={cause === "lost" ? "failed" : "idle"} />
+          <span class="breakable">{gateway.name}</span>
+          <span class="soft">{`${text.causes[cause]}, ${clockTime(Date.parse(endedAt))}`}</span>
+        </p>
+        <p class="soft facts">{facts.join(" · ")}</p>
+        {receivers.length > 0 && (
+          <details class="moves" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+            <summary>{text.moves}</summary>
+            {isOpen && <Moves gatewayId={gateway.id} />}
+          </details>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Moves({ gatewayId }: { gatewayId: string }): JSX.Element {
+  const moves = useWatched((page) => rest.gateways.listMoves({ gatewayId, ...page }), MOVES);
+  if (moves.problem !== null) return <Failure message={moves.problem.message} onRetry={moves.reload} />;
+  return (
+    <>
+      <ul>
+        {moves.value?.map((move) => (
+          <li key={`${move.kind}/${move.id}`} class="claim">
+            <ClaimName claim={move} />
+            <span>{text.movedTo(move.to.name)}</span>
+          </li>
+        ))}
+      </ul>
+      <MoreRow onClick={moves.showMore} />
+    </>
+  );
+}

@@ -1,0 +1,199 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** ID of a gateway. Each start of its process has a new one. */
+scalar GatewayId extends Uuid;
+
+/** State of a running gateway. */
+enum GatewayState {
+  /** Accepts connections and new work. */
+  serving,
+
+  /** Accepts no new work, and exits when its running turns have ended. */
+  draining,
+
+  /** Has missed its beats. Unless it recovers within `TAKEOVER_TIME` of the last one, the others take over what it owns. */
+  silent,
+}
+
+/** Identifies a gateway for programs and for people. */
+model GatewayReference {
+  id: GatewayId;
+
+  /** Host name and public port, for example `gateway-1:8080`. A later gateway can have the same name. */
+  name: string;
+}
+
+/** Number of the things of one kind that a gateway owns. */
+model ClaimCount {
+  /** Kind of the claims, for example `session`. New versions of the gateway add kinds. */
+  kind: string;
+
+  /** Number of claims; at least 1. */
+  count: Count;
+}
+
+/** A running gateway. */
+model GatewayStatus {
+  ...GatewayReference;
+
+  /** URL at which other gateways reach it. Null for a gateway without `DATABASE_URL`, which has its data to itself. */
+  address: string | null;
+
+  /** Version of the program. */
+  version: string;
+
+  state: GatewayState;
+
+  /** Time at which its process started. */
+  startedAt: Instant;
+
+  /** Time at which it last reported to the database that it is alive. The current time for a gateway without `DATABASE_URL`. */
+  lastBeatAt: Instant;
+
+  /** Numbers of its claims, ordered by kind. */
+  owns: ClaimCount[];
+
+  /** Number of the turns that it runs. Absent if the gateway does not answer. */
+  runningTurns?: Count;
+}
+
+/** A page of running gateways, ordered by name. */
+model GatewayPage is Page<GatewayStatus>;
+
+/** Something that only one gateway works on at a time. */
+model ClaimSubject {
+  /** Kind, for example `session`. New versions of the gateway add kinds. */
+  kind: string;
+
+  /** Identifies it among those of its kind; for a session, the session's ID. */
+  id: string;
+
+  /** Null if it belongs to no tenant. */
+  tenantId: TenantId | null;
+}
+
+/** Something that a gateway owns. A session that nobody has used for a minute has no owner. */
+model GatewayClaim {
+  ...ClaimSubject;
+
+  /** The gateway that owns it. */
+  owner: GatewayReference;
+}
+
+/** A page of claims, ordered by kind and ID. */
+model GatewayClaimPage is Page<GatewayClaim>;
+
+/** Way in which a gateway ended. */
+enum TakeoverCause {
+  /** It stopped beating, for example because it was killed or lost the database. */
+  lost,
+
+  /** It was shut down or drained. */
+  left,
+}
+
+/** A gateway that has taken over claims of another one. */
+model TakeoverReceiver {
+  ...GatewayReference;
+
+  /** Number of claims that it has taken over. */
+  count: Count;
+}
+
+/** The end of a gateway, after which others have taken over what it owned. */
+model Takeover {
+  /** The gateway that has ended. */
+  gateway: GatewayReference;
+
+  cause: TakeoverCause;
+
+  /** Time at which the gateway last reported that it was alive. */
+  lastBeatAt: Instant;
+
+  /** Time from which the gateway could no longer write. */
+  endedAt: Instant;
+
+  /** Gateways that have taken over its claims, ordered by name. Empty if it owned nothing that had to continue. */
+  receivers: TakeoverReceiver[];
+}
+
+/** A page of takeovers, newest first. */
+model TakeoverPage is Page<Takeover>;
+
+/** Something that has changed its owner in a takeover. */
+model TakeoverMove {
+  ...ClaimSubject;
+
+  /** The gateway that has taken it over. */
+  to: GatewayReference;
+
+  /** Time at which it was taken over. */
+  movedAt: Instant;
+}
+
+/** A page of the moves of a takeover, ordered by kind and ID. */
+model TakeoverMovePage is Page<TakeoverMove>;
+
+/** The gateways that serve the same data, for operators. Without `DATABASE_URL` there is one. */
+@tag("Gateways")
+interface Gateways {
+  /** Lists the running gateways. */
+  @get
+  @route("/api/v1/gateways")
+  @forOperators
+  list(...PageRequest): GatewayPage | Problem;
+
+  /** Returns a running gateway. Fails with `NOT_FOUND` once it has ended. */
+  @get
+  @route("/api/v1/gateways/{gatewayId}")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND)
+  read(@path gatewayId: GatewayId): GatewayStatus | Problem;
+
+  /**
+   * Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
+   * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
+   * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+   */
+  @post
+  @route("/api/v1/gateways/{gatewayId}/drain")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  drain(@path gatewayId: GatewayId, ...IdempotentRequest): {
+    @statusCode _: 202;
+    @body body: GatewayStatus;
+  } | Problem;
+
+  /** Lists what the gateways own. */
+  @get
+  @route("/api/v1/claims")
+  @forOperators
+  listClaims(
+    ...PageRequest,
+
+    /** The owner. All gateways by default. */
+    @query gatewayId?: GatewayId,
+
+    /** Kind of the claims, for example `session`. All by default. */
+    @query
+    @pattern("^[a-z][a-z-]{0,63}$")
+    kind?: string,
+  ): GatewayClaimPage | Problem;
+
+  /** Lists the gateways that have ended recently, with those that took over from them. */
+  @get
+  @route("/api/v1/takeovers")
+  @forOperators
+  listTakeovers(...PageRequest): TakeoverPage | Problem;
+
+  /** Lists what other gateways have taken over from one that has ended. The list of a running gateway is empty. */
+  @get
+  @route("/api/v1/takeovers/{gatewayId}/moves")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND)
+  listMoves(@path gatewayId: GatewayId, ...PageRequest): TakeoverMovePage | Problem;
+}
