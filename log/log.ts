@@ -12,6 +12,7 @@ export class Log {
   readonly #events: EventLog;
   #lastSeq: number;
   #committedSeq: number;
+  #isClosed = false;
   #waiting: { seq: number; resolve: () => void; reject?: (error: StorageError) => void }[] = [];
 
   constructor(events: EventLog, kind: EventSection, tenantId: string, id: string, lastSeq: number) {
@@ -40,7 +41,13 @@ export class Log {
 
   /** Appends the JSON of an event, which must contain the next sequence number. It is published once it is committed. */
   appendJson(json: string): void {
+    if (this.#isClosed) throw closed();
     this.#events.append(this, ++this.#lastSeq, json);
+  }
+
+  /** Rejects all further events and sections, because another process may continue the log. */
+  close(): void {
+    this.#isClosed = true;
   }
 
   /**
@@ -49,6 +56,7 @@ export class Log {
    * @throws StorageError `full` while the disk is full
    */
   assertNotStalled(): void {
+    if (this.#isClosed) throw closed();
     if (this.#events.stalled) throw new StorageError("full", "The disk is full.");
   }
 
@@ -100,8 +108,13 @@ export class Log {
   }
 
   #draft(kind: SectionKind, text: string): SectionDraft {
+    if (this.#isClosed) throw closed();
     return { kind, tenantId: this.tenantId, logId: this.id, firstSeq: 0, texts: [text] };
   }
+}
+
+function closed(): StorageError {
+  return new StorageError("failed", "The log was released.");
 }
 
 function delayed(): StorageError {

@@ -4,6 +4,8 @@ export type StorageFailure =
   | "full"
   /** The disk is full. The request was accepted, and takes effect when there is space. */
   | "delayed"
+  /** PostgreSQL does not answer, or the gateway has left its cluster. A change may have taken effect. */
+  | "away"
   /** A database or the journal is corrupt. */
   | "corrupt"
   /** The writer has to check and migrate the database before it can be read. */
@@ -13,7 +15,7 @@ export type StorageFailure =
   /** Any other error. */
   | "failed";
 
-/** A storage operation failed. Nothing was changed, except in case of `delayed`. */
+/** A storage operation failed. Nothing was changed, except in case of `delayed` and `away`. */
 export class StorageError extends Error {
   override readonly name = "StorageError";
   readonly failure: StorageFailure;

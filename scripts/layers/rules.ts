@@ -58,6 +58,7 @@ const LAYERS: readonly (readonly Folder[])[] = [
     { name: "socket-io", holds: "connections to /socket.io", uses: ["http", "pipeline", "websocket"] },
     { name: "api", holds: "the HTTP server: REST, documents, the welcome page", uses: ["acp", "http", "pipeline"] },
   ],
+  [{ name: "cluster", holds: "several gateways on PostgreSQL" }],
   [{ name: "app", holds: "the process, and how its parts are put together" }],
 ];
 

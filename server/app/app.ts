@@ -58,6 +58,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const transports = createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
   await parts.uploads.removeIncoming();
   await parts.hosts.reconnect();
+  await core.cluster?.start(parts.directory, core.gate);
   await transports.open();
   core.podium?.records.open().catch((error: unknown) => {
     core.observer.warn("", "", "deleting unused instances on Podium failed", error);
@@ -106,6 +107,9 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(() => daily.run());
   logged(opening);
   const sweeping = setInterval(() => logged(daily.run()), daily.intervalMs).unref();
+  /** A gateway that others have taken over from commits nothing more. */
+  const unlessFenced = (committing: Promise<unknown>) =>
+    core.cluster ? Promise.race([committing, core.cluster.fence.closed]) : committing;
 
   return {
     address: listener.address,
@@ -115,13 +119,14 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     drain: gateways.drain,
     async close(reason, isHandedOver = false) {
       clearInterval(sweeping);
+      core.cluster?.adoption.stop();
       transports.announceShutdown(reason);
       await Promise.all([services.readers.close(), services.jobs.close(), tenants.purges.close()]);
       await Promise.all([services.integrations.service.close(), services.integrations.repositories.close()]);
       const ending = (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);
-      await Promise.all(ending.map((session) => session.close("shutdown")));
+      await unlessFenced(Promise.all(ending.map((session) => session.close("shutdown"))));
       if (isHandedOver) parts.hosts.leave();
-      await parts.eventLog.flush();
+      await unlessFenced(parts.eventLog.flush());
       if (!isHandedOver) parts.hosts.close();
       await transports.closeConnections();
       await transports.close();
@@ -129,6 +134,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       await services.uploadedFiles.close();
       await services.search.close();
       await services.denials.close();
+      if (core.cluster !== null) await unlessFenced(parts.directory.releaseResting(0));
+      await core.cluster?.leave();
       const agents = [core.catalogue.close(), core.podium?.records.close()];
       await Promise.all([core.storage.close(), identity?.close(), services.configStore.close(), ...agents]);
       await core.tracing.close();

@@ -3,6 +3,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import type { Config } from "../config/environment.ts";
 import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
@@ -25,6 +26,8 @@ export interface CoreOptions {
   predefinedRooms?: RoomsFile;
   /** Null if no agents run on Podium. */
   podium?: Podium | null;
+  /** Null for a gateway that is alone. */
+  cluster?: Cluster | null;
   verifier: TokenVerifier;
   /** The gateway's own identity provider; null if people sign in elsewhere. */
   identity?: BuiltinIdentity | null;
@@ -40,6 +43,7 @@ export interface Core extends CoreOptions {
   observer: Observer;
   storage: Storage;
   gate: TenantGate;
+  cluster: Cluster | null;
   gateways: Gateways;
 }
 
@@ -49,9 +53,19 @@ export interface Core extends CoreOptions {
  * @throws StorageError when the data folder cannot be used
  */
 export async function openCore(options: CoreOptions): Promise<Core> {
-  const { config, log } = options;
-  await mkdir(config.dataDir, { recursive: true });
+  const { cluster = null, log } = options;
   const observer = createObserver(options);
+  const storage = cluster?.storage ?? (await openStorage(options, observer));
+  const gate = new TenantGate();
+  // Tenants keep working if `platform.db` is damaged.
+  await loadClosedTenants(storage, gate).catch((error: unknown) => {
+    log.error({ error }, "reading the states of tenants failed, all tenants are admitted");
+  });
+  return { ...options, observer, storage, gate, cluster, gateways: cluster ?? ALONE };
+}
+
+async function openStorage({ config, log }: CoreOptions, observer: Observer): Promise<Storage> {
+  await mkdir(config.dataDir, { recursive: true });
   const { storage, unreadableBytes } = await Storage.open({
     root: config.dataDir,
     openDatabases: LIMITS.openDatabases,
@@ -59,10 +73,5 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   });
   // Either a commit that was never acknowledged, or damage.
   if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the journal");
-  const gate = new TenantGate();
-  // Tenants keep working if `platform.db` is damaged.
-  await loadClosedTenants(storage, gate).catch((error: unknown) => {
-    log.error({ error }, "reading the states of tenants failed, all tenants are admitted");
-  });
-  return { ...options, observer, storage, gate, gateways: ALONE };
+  return storage;
 }

@@ -14,6 +14,7 @@ import { devVerifier, type TokenVerifier } from "../people/auth/authenticator.ts
 import { type App, startApp } from "./app.ts";
 import { type Bootstrap, EXIT_FAILURE, orExit } from "./bootstrap.ts";
 import { recordProcess } from "./gateway-process.ts";
+import { joinCluster } from "./join-cluster.ts";
 
 /** Time before the end of `shutdownTime` at which the process exits even if the shutdown is not complete, in ms. */
 const SHUTDOWN_MARGIN_MS = 500;
@@ -34,6 +35,16 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     log.warn("agents run as the gateway's system user, and can read its environment and data");
   }
   const predefinedRooms = await orExit(() => configuredRooms(config));
+  const startupFailed = (error: unknown) => {
+    log.fatal({ error }, "startup failed");
+    process.exit(EXIT_FAILURE);
+  };
+  const cluster = await joinCluster({ config, version, log, metrics, tracing }).catch(startupFailed);
+  cluster?.onFenced((reason, error) => {
+    log.fatal({ reason, error }, "left the cluster");
+    // After the other listeners, which end the agents.
+    queueMicrotask(() => process.exit(EXIT_RESTART));
+  });
   const identity = await identityFor(config, log);
   const verifier = identity ?? (await verifierFor(config, log));
   const app = await startApp({
@@ -43,15 +54,13 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     catalogue,
     predefinedRooms,
     podium,
+    cluster,
     verifier,
     identity,
     tracing,
     metrics,
     log,
-  }).catch((error: unknown) => {
-    log.fatal({ error }, "startup failed");
-    process.exit(EXIT_FAILURE);
-  });
+  }).catch(startupFailed);
   endOnSignals(app, log);
   await recordProcess(config.dataDir).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const { address, port } = app.address;

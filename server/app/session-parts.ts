@@ -38,7 +38,7 @@ const DISK_FULL = {
   message: "The gateway's disk is full. New events are delayed until space is available.",
 } as const;
 
-export function createSessionParts({ storage, observer, catalogue, podium, config, gate, gateways, now }: Core): SessionParts {
+export function createSessionParts({ storage, observer, catalogue, podium, config, gate, gateways, cluster, now }: Core): SessionParts {
   const broadcaster = new Broadcaster();
   const roomBroadcaster = new LogBroadcaster();
   const eventLog = new EventLog({
@@ -70,7 +70,8 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     catalogue,
     provisions,
     hosts,
-    releaseCredits: (tenantId, openTurns) => credits.releaseOrphans(tenantId, openTurns),
+    owners: cluster?.sessions,
+    releaseCredits: (...orphans) => credits.releaseOrphans(...orphans),
     creditsFor: (record, tenantId) => credits.forSession(tenantId, record.id, catalogue.pricing(record.agentType)),
     isWatched: (sessionId) => broadcaster.participants(sessionId).size > 0,
     onTurn: observer.turn,

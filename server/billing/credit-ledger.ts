@@ -72,9 +72,15 @@ export class CreditLedger {
    * the tenant is opened, before any of its turns runs.
    *
    * @param openTurns returns the turns of a session that are still to run; null if they are unknown: their reservations then stay
+   * @param only the one session to examine, before it runs turns on this gateway
    */
-  async releaseOrphans(tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>): Promise<void> {
-    const held = await this.#storage.query<{ session_id: string; turn_id: string }>(registryOf(tenantId), heldWhere("TRUE"), []);
+  async releaseOrphans(
+    tenantId: string,
+    openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>,
+    only?: string,
+  ): Promise<void> {
+    const [sql, params] = only === undefined ? [heldWhere("TRUE"), []] : [heldWhere("session_id = ?"), [only]];
+    const held = await this.#storage.query<{ session_id: string; turn_id: string }>(registryOf(tenantId), sql, params);
     for (const [sessionId, turns] of Map.groupBy(held, ({ session_id }) => session_id)) {
       const open = await openTurns(sessionId);
       if (open === null) continue;

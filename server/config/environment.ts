@@ -1,3 +1,4 @@
+import { type ClusterConfig, readCluster } from "./cluster.ts";
 import { type DrainConfig, readDrain } from "./drain.ts";
 import { type EmbeddingConfig, readEmbedding } from "./embedding.ts";
 import { type EncryptionKeyConfig, readEncryptionKeys } from "./encryption.ts";
@@ -24,6 +25,8 @@ export interface Config
     TelemetryConfig,
     NotificationConfig {
   dataDir: string;
+  /** Null for a gateway that is alone. */
+  cluster: ClusterConfig | null;
   devMode: boolean;
   agentsFile: string | null;
   /** File with predefined rooms; null if there is none. */
@@ -67,7 +70,7 @@ export function readConfig(variables: Env): Config {
   const production = env["NODE_ENV"] === "production";
   const devMode = flag(env, "DEV_MODE", !production, problems);
   if (devMode && production) problems.push("DEV_MODE: must not be true in production. Remove it, or set NODE_ENV to something else.");
-  const config: Config = {
+  const config: Omit<Config, "cluster"> = {
     dataDir: env["DATA_DIR"] || "./data",
     devMode,
     agentsFile: env["AGENTS_FILE"] || null,
@@ -90,8 +93,9 @@ export function readConfig(variables: Env): Config {
     ...readTelemetry(env, problems),
     ...readNotifications(env, problems),
   };
+  const cluster = readCluster(env, config, problems);
   if (problems.length > 0) throw new ConfigError(problems);
-  return config;
+  return { ...config, cluster };
 }
 
 /** Removes line ends from the values. Docker passes on the carriage returns of an `--env-file` that was saved on Windows. */

@@ -4,7 +4,7 @@ import { isDelayed, StorageError } from "../../log/storage-error.ts";
 import type { Logger } from "../observability/logger.ts";
 import { GatewayError } from "./gateway-error.ts";
 
-/** Suggested delay before a request is retried that failed because the disk was full, in ms. */
+/** Suggested delay before a request is retried that failed because of the storage, in ms. */
 const FULL_RETRY_MS = 5000;
 
 /**
@@ -17,6 +17,10 @@ export function toGatewayError(error: unknown, makeLog: () => Logger): GatewayEr
   if (error instanceof StorageError && error.failure === "full") {
     log.error({ error }, "disk is full");
     return new GatewayError("INTERNAL", "The gateway's disk is full. Nothing was changed. Retry later.", { retryAfterMs: FULL_RETRY_MS });
+  }
+  if (error instanceof StorageError && error.failure === "away") {
+    log.error({ error }, "request failed");
+    return new GatewayError("INTERNAL", "The gateway cannot reach its database. Retry later.", { retryAfterMs: FULL_RETRY_MS });
   }
   if (isDelayed(error)) {
     log.error({ error }, "disk is full");

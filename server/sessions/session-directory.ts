@@ -7,6 +7,7 @@ import type { DurableEvent, PendingRequest } from "../../generated/gateway/types
 import type { EventLog } from "../../log/event-log.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { TurnCredits } from "../billing/turn-charges.ts";
+import { Elsewhere } from "../foundation/gateways.ts";
 import { replaceFile } from "../foundation/replace-file.ts";
 import { closedTenant, type TenantGate } from "../platform/tenant-gate.ts";
 import { GatewayError } from "../request/gateway-error.ts";
@@ -29,6 +30,7 @@ import { readOpenTurn } from "./history/read-open-turn.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import { readRunningTurn } from "./hosting/read-running-turn.ts";
 import { SessionLog } from "./log/session-log.ts";
+import type { SessionOwners } from "./session-owners.ts";
 import { fromRow, insertSession, type NewSession, newRecord, type SessionRecord, type SessionRow } from "./session-record.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "./session-runtime.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
@@ -47,7 +49,9 @@ export interface SessionDirectoryOptions {
   hosts: Pick<AgentHosts, "own" | "take" | "has" | "discard" | "podium">;
   creditsFor: (record: SessionRecord, tenantId: string) => TurnCredits;
   /** Releases credits reserved for turns that are no longer open. `openTurns` yields null if the open turns of a session cannot be read. */
-  releaseCredits: (tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>) => Promise<void>;
+  releaseCredits: (tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>, only?: string) => Promise<void>;
+  /** Absent for a gateway that is alone. */
+  owners?: SessionOwners | undefined;
   /** Whether a client is subscribed to the session, which therefore has to stay in memory. */
   isWatched: (sessionId: string) => boolean;
   now: () => number;
@@ -66,6 +70,10 @@ export class SessionDirectory {
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
   #isDraining = false;
+  /** In a cluster: sessions that the registry may have, but that are not complete. */
+  readonly #creating = new Map<string, Promise<unknown>>();
+  /** In a cluster: time at which each session was last found, on the clock of `performance.now()`. */
+  readonly #usedAt = new Map<string, number>();
 
   constructor(options: SessionDirectoryOptions) {
     this.#options = options;
@@ -74,7 +82,11 @@ export class SessionDirectory {
   /** Opens the registries of all tenants, which resumes the turns that were queued when the gateway exited. */
   async openAll(): Promise<void> {
     // A failure has been logged, and must not affect other tenants.
-    for (const tenantId of await this.tenants()) await this.openTenant(tenantId).catch(() => undefined);
+    for (const tenantId of await this.tenants()) {
+      await this.openTenant(tenantId)
+        .then(() => this.#recoverWithoutOwner(tenantId))
+        .catch(() => undefined);
+    }
   }
 
   /** Lists the tenants that can be used. */
@@ -123,6 +135,7 @@ export class SessionDirectory {
   async resumeTenant(tenantId: string): Promise<void> {
     await this.openTenant(tenantId);
     for (const session of await this.ofTenant(tenantId)) if (session.state.closing === "suspended") session.reopen();
+    await this.#recoverWithoutOwner(tenantId);
   }
 
   /** Drops a stopped tenant and its sessions from memory. */
@@ -157,11 +170,12 @@ export class SessionDirectory {
    *
    * @param also returns further statements of the same transaction
    */
-  async create(tenantId: string, session: NewSession, also: (record: SessionRecord) => Statement[] = () => []): Promise<SessionRuntime> {
-    const record = await this.#register(tenantId, session, also);
-    const runtime = this.#runtime(tenantId, record, new SessionLog(this.#options.log, tenantId, record.id, 0), NO_TURNS, true);
-    this.#cache(tenantId, record.id, Promise.resolve(runtime));
-    return runtime;
+  create(tenantId: string, session: NewSession, also: (record: SessionRecord) => Statement[] = () => []): Promise<SessionRuntime> {
+    return this.#register(tenantId, session, also, (record) => {
+      const runtime = this.#runtime(tenantId, record, new SessionLog(this.#options.log, tenantId, record.id, 0), NO_TURNS, true);
+      this.#cache(tenantId, record.id, Promise.resolve(runtime));
+      return runtime;
+    });
   }
 
   /**
@@ -173,7 +187,7 @@ export class SessionDirectory {
    * @param also see `create`
    * @param keep returns further statements of the transaction that completes the session
    */
-  async createFrom(
+  createFrom(
     tenantId: string,
     session: NewSession,
     also: (record: SessionRecord) => Statement[],
@@ -184,34 +198,47 @@ export class SessionDirectory {
       sql: "UPDATE sessions SET is_copying = ? WHERE id = ?",
       params: [isCopying, id],
     });
-    const record = await this.#register(tenantId, session, (created) => [copying(1, created.id), ...also(created)]);
-    const log = new SessionLog(this.#options.log, tenantId, record.id, 0);
-    try {
-      const openTurn = await fill(record, log);
-      const runtime = this.#runtime(tenantId, record, log, NO_TURNS, false);
-      runtime.endForkedTurn(openTurn);
-      this.#cache(tenantId, record.id, Promise.resolve(runtime));
-      await log.whenCommitted(log.lastSeq);
-      await this.#options.storage.transact({ kind: "registry", tenantId }, [copying(0, record.id), ...keep(record)]);
-      return runtime;
-    } catch (error) {
-      this.forget(tenantId, record.id);
-      await log.recordDeletion(BY_GATEWAY);
-      throw error;
-    }
+    const complete = async (record: SessionRecord) => {
+      const log = new SessionLog(this.#options.log, tenantId, record.id, 0);
+      try {
+        const openTurn = await fill(record, log);
+        const runtime = this.#runtime(tenantId, record, log, NO_TURNS, false);
+        runtime.endForkedTurn(openTurn);
+        this.#cache(tenantId, record.id, Promise.resolve(runtime));
+        await log.whenCommitted(log.lastSeq);
+        await this.#options.storage.transact({ kind: "registry", tenantId }, [copying(0, record.id), ...keep(record)]);
+        return runtime;
+      } catch (error) {
+        this.#sessions.delete(keyOf(tenantId, record.id));
+        await log.recordDeletion(BY_GATEWAY);
+        this.forget(tenantId, record.id);
+        throw error;
+      }
+    };
+    return this.#register(tenantId, session, (created) => [copying(1, created.id), ...also(created)], complete);
   }
 
-  async #register(tenantId: string, session: NewSession, also: (record: SessionRecord) => Statement[]): Promise<SessionRecord> {
+  async #register(
+    tenantId: string,
+    session: NewSession,
+    also: (record: SessionRecord) => Statement[],
+    complete: (record: SessionRecord) => SessionRuntime | Promise<SessionRuntime>,
+  ): Promise<SessionRuntime> {
+    const { storage, owners, now } = this.#options;
     await this.openTenant(tenantId);
-    const record = newRecord(randomUUID(), session, this.#options.now());
-    await this.#options.storage.transact({ kind: "registry", tenantId }, [insertSession(record), ...also(record)]);
-    return record;
+    const record = newRecord(randomUUID(), session, now());
+    const insert = () => storage.transact({ kind: "registry", tenantId }, [insertSession(record), ...also(record)]);
+    if (owners === undefined) return insert().then(() => complete(record));
+    const key = keyOf(tenantId, record.id);
+    const creating = owners.create(tenantId, record.id, insert).then(() => complete(record));
+    this.#creating.set(key, creating);
+    return creating.finally(() => this.#creating.delete(key));
   }
 
   /**
    * Finds a session of a tenant.
    *
-   * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant
+   * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant; Elsewhere if another gateway owns it
    */
   async find(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     await this.openTenant(tenantId);
@@ -242,25 +269,68 @@ export class SessionDirectory {
     return sessions;
   }
 
-  /** Drops a session from memory. */
+  /** Drops a session from memory, and leaves it to the gateway that needs it next. All its events must be committed. */
   forget(tenantId: string, sessionId: string): void {
-    this.#sessions.delete(keyOf(tenantId, sessionId));
+    void this.#release(tenantId, sessionId);
+  }
+
+  /** Leaves the sessions without activity and subscribers to other gateways. @param restMs time since they were last found */
+  async releaseResting(restMs: number): Promise<void> {
+    const releasing: Promise<void>[] = [];
+    for (const session of await this.all()) {
+      const { tenantId, id } = session.log;
+      const usedAt = this.#usedAt.get(keyOf(tenantId, id));
+      if (usedAt !== undefined && performance.now() - usedAt >= restMs && this.#rests(session)) releasing.push(this.#release(tenantId, id));
+    }
+    await Promise.all(releasing);
+  }
+
+  #rests(session: SessionRuntime): boolean {
+    const { tenantId, id } = session.log;
+    return session.canUnload && !this.#options.isWatched(id) && !this.#creating.has(keyOf(tenantId, id));
+  }
+
+  /** Never rejects. */
+  async #release(tenantId: string, sessionId: string): Promise<void> {
+    const { owners, warn } = this.#options;
+    const key = keyOf(tenantId, sessionId);
+    const loaded = this.#sessions.get(key);
+    this.#sessions.delete(key);
+    if (owners === undefined) return;
+    this.#usedAt.delete(key);
+    // A request that still has the session must not write for the next owner.
+    loaded?.then(({ log }) => log.close()).catch(() => undefined);
+    await owners.release(tenantId, sessionId).catch((error: unknown) => warn(tenantId, sessionId, "releasing a session failed", error));
   }
 
   async #open(tenantId: string): Promise<void> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
     await storage.transact(registry, []);
+    // In a cluster, other gateways are running turns of the tenant. Each session is recovered when it is claimed.
+    if (this.#options.owners !== undefined) return;
     await this.#deleteIncomplete(tenantId);
     await this.#releaseCredits(tenantId);
-    const rows = await storage.query<{ id: string }>(
-      registry,
-      "SELECT id FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0",
-      [],
-    );
-    for (const { id } of rows) {
-      await this.#load(tenantId, id).catch((error: unknown) => this.#options.warn(tenantId, id, "recovering a session failed", error));
+    await this.#recover(tenantId, await this.#interrupted(tenantId));
+  }
+
+  async #interrupted(tenantId: string): Promise<string[]> {
+    const sql = "SELECT id FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
+    return (await this.#options.storage.query<{ id: string }>({ kind: "registry", tenantId }, sql, [])).map(({ id }) => id);
+  }
+
+  async #recover(tenantId: string, sessionIds: readonly string[]): Promise<void> {
+    for (const id of sessionIds) {
+      await this.#load(tenantId, id).catch((error: unknown) => {
+        if (!(error instanceof Elsewhere)) this.#options.warn(tenantId, id, "recovering a session failed", error);
+      });
     }
+  }
+
+  /** In a cluster: recovers the sessions that no takeover reaches, as after an import or a suspension. */
+  async #recoverWithoutOwner(tenantId: string): Promise<void> {
+    const { owners } = this.#options;
+    if (owners !== undefined) await this.#recover(tenantId, await owners.withoutOwner(await this.#interrupted(tenantId)));
   }
 
   /** Deletes the forks that an earlier process has begun. Nobody was told of them. */
@@ -274,7 +344,7 @@ export class SessionDirectory {
   }
 
   /** Releases credits of turns that are no longer open. On failure the credits stay reserved, and the tenant is opened all the same. */
-  async #releaseCredits(tenantId: string): Promise<void> {
+  async #releaseCredits(tenantId: string, only?: string): Promise<void> {
     const { storage, hosts, releaseCredits, warn } = this.#options;
     const openTurns = async (sessionId: string) => {
       try {
@@ -286,12 +356,19 @@ export class SessionDirectory {
         return null;
       }
     };
-    await releaseCredits(tenantId, openTurns).catch((error: unknown) => warn(tenantId, "", "releasing credits failed", error));
+    await releaseCredits(tenantId, openTurns, only).catch((error: unknown) => warn(tenantId, "", "releasing credits failed", error));
   }
 
   #load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
-    const known = this.#sessions.get(keyOf(tenantId, sessionId));
-    if (known !== undefined) return known;
+    const key = keyOf(tenantId, sessionId);
+    const known = this.#sessions.get(key);
+    if (known !== undefined) {
+      if (this.#options.owners !== undefined) this.#usedAt.set(key, performance.now());
+      return known;
+    }
+    const again = () => this.#load(tenantId, sessionId);
+    const creating = this.#creating.get(key);
+    if (creating !== undefined) return creating.then(again, again);
     const loading = this.#hydrate(tenantId, sessionId);
     this.#cache(tenantId, sessionId, loading);
     loading.catch(() => this.forget(tenantId, sessionId));
@@ -299,12 +376,13 @@ export class SessionDirectory {
   }
 
   async #hydrate(tenantId: string, sessionId: string): Promise<SessionRuntime> {
-    const { storage } = this.#options;
+    const { storage, owners } = this.#options;
     if ((await this.#row(tenantId, sessionId)) === undefined) throw sessionNotFound(sessionId);
-    const hydrated = await storage.hydrate(tenantId, sessionId);
+    const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
     if (hydrated !== null) await this.#finishRestore(tenantId, sessionId);
     const row = await this.#row(tenantId, sessionId);
     if (hydrated === null || row === undefined) throw sessionNotFound(sessionId);
+    if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
     const { running } = hydrated;
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
     const record = { ...fromRow(row), status, lastSeq, inputTokens, outputTokens, cost, epoch };
@@ -325,6 +403,13 @@ export class SessionDirectory {
     }
     runtime.resume();
     return runtime;
+  }
+
+  /** Does for a session that was claimed what `#open` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */
+  async #settleClaimed(tenantId: string, row: SessionRow, lastSeq: number): Promise<void> {
+    if (row.is_copying === 0) return this.#releaseCredits(tenantId, row.id);
+    await new SessionLog(this.#options.log, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
+    throw sessionNotFound(row.id);
   }
 
   /** Completes a restore of files that an earlier process has begun. */
@@ -441,16 +526,15 @@ export class SessionDirectory {
 
   #cache(tenantId: string, sessionId: string, session: Promise<SessionRuntime>): void {
     this.#sessions.set(keyOf(tenantId, sessionId), session);
+    if (this.#options.owners !== undefined) this.#usedAt.set(keyOf(tenantId, sessionId), performance.now());
     if (this.#sessions.size > MAX_CACHED_SESSIONS) void this.#dropIdleSession();
   }
 
   /** Drops the session that was loaded first among those without activity and subscribers. */
   async #dropIdleSession(): Promise<void> {
-    for (const [key, loading] of this.#sessions) {
+    for (const loading of this.#sessions.values()) {
       const session = await loading.catch(() => undefined);
-      if (session === undefined || !session.canUnload || this.#options.isWatched(session.record.id)) continue;
-      this.#sessions.delete(key);
-      return;
+      if (session !== undefined && this.#rests(session)) return this.forget(session.log.tenantId, session.record.id);
     }
   }
 }

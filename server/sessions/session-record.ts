@@ -73,6 +73,7 @@ export interface SessionRow {
   status: SessionStatus;
   last_seq: number;
   queued_turns: number;
+  is_copying: number;
   input_tokens: number;
   output_tokens: number;
   cost_amount: string | null;

@@ -1,4 +1,4 @@
-import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import Database, { type Statement as PreparedStatement } from "better-sqlite3";
 import { StorageError } from "../../log/storage-error.ts";
@@ -20,6 +20,11 @@ const MIGRATIONS: Readonly<Record<DatabaseName["kind"], readonly string[]>> = {
   rooms: ROOMS_MIGRATIONS,
   session: SESSION_MIGRATIONS,
 };
+
+/** Migrations of the databases that all gateways of a cluster have a copy of. */
+export type SchemaSteps = Readonly<Record<"platform" | "registry", readonly string[]>>;
+
+export const OWN_SCHEMA: SchemaSteps = { platform: PLATFORM_MIGRATIONS, registry: REGISTRY_MIGRATIONS };
 
 /** Size of a page of a database. */
 const PAGE_BYTES = 4096;
@@ -147,6 +152,11 @@ export class OpenDatabase {
     if (busy !== 0) throw new StorageError("failed", "Another program is reading the database.");
   }
 
+  /** Returns the content of the database, including its write-ahead log. */
+  serialize(): Buffer {
+    return this.#database.serialize();
+  }
+
   close(): void {
     this.#database.close();
   }
@@ -166,6 +176,7 @@ export class DatabasePool {
   readonly #open = new Map<string, OpenDatabase>();
   /** Tenants whose journals have new entries that were not announced yet. */
   readonly recorded = new Set<string>();
+  #migrations = MIGRATIONS;
 
   constructor(options: PoolOptions) {
     this.#options = options;
@@ -174,6 +185,22 @@ export class DatabasePool {
   /** Maximum number of open databases. */
   get capacity(): number {
     return this.#options.capacity;
+  }
+
+  /** Whether the registries are copies, which only the cluster's log of changes may change. */
+  get hasCopies(): boolean {
+    return this.#options.layout.hasCopies;
+  }
+
+  /** Uses other migrations than those of this version, and applies them to the platform and all registries. */
+  useSchema(steps: SchemaSteps): void {
+    const { tenants } = this.#options.layout;
+    this.#migrations = { ...MIGRATIONS, ...steps };
+    const registries = (existsSync(tenants) ? readdirSync(tenants) : []).map((tenantId) => ({ kind: "registry", tenantId }) as const);
+    for (const name of [{ kind: "platform" } as const, ...registries]) {
+      this.release(name);
+      this.find(name);
+    }
   }
 
   /**
@@ -189,7 +216,7 @@ export class DatabasePool {
       this.#open.set(path, known);
       return known;
     }
-    const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind);
+    const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind, this.#migrations[name.kind]);
     this.#open.set(path, opened);
     if (this.#open.size > this.#options.capacity) this.#closeOldest();
     return opened;
@@ -253,7 +280,7 @@ export function openExclusively(path: string): OpenDatabase {
 
 /** Creates the database of a session that nothing else opens before `shareDatabase`. It is filled without a log and without locks. */
 export function createUnshared(path: string): OpenDatabase {
-  const content = Buffer.from(emptyDatabase("session"));
+  const content = Buffer.from(emptyDatabase(MIGRATIONS.session));
   for (const offset of FORMAT_VERSIONS) content[offset] = WITHOUT_WAL;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content, { flag: "wx" });
@@ -289,9 +316,9 @@ function openForReading(path: string, kind: DatabaseName["kind"]): OpenDatabase 
   return new OpenDatabase(path, database);
 }
 
-function openForWriting(path: string, kind: DatabaseName["kind"]): OpenDatabase {
+function openForWriting(path: string, kind: DatabaseName["kind"], migrations: readonly string[]): OpenDatabase {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) createFrom(path, emptyDatabase(kind));
+  if (found === undefined) createFrom(path, emptyDatabase(migrations));
   // SQLite treats an empty file as a new database. The tenant would then appear to have no owner.
   else if (found.size === 0) throw new StorageError("corrupt", "The database file is empty. Restore it from a backup.");
   const database = new Database(path);
@@ -304,7 +331,7 @@ function openForWriting(path: string, kind: DatabaseName["kind"]): OpenDatabase 
     database.pragma(`journal_size_limit = ${EMPTY_LOG_BYTES}`);
     database.pragma("foreign_keys = ON");
     keepTemporaryInMemory(database);
-    migrate(database, MIGRATIONS[kind]);
+    migrate(database, migrations);
   } catch (error) {
     database.close();
     throw error;
@@ -325,22 +352,22 @@ function createFrom(path: string, content: Buffer): void {
   renameSync(unfinished, path);
 }
 
-const emptyDatabases = new Map<DatabaseName["kind"], Buffer>();
+const emptyDatabases = new WeakMap<readonly string[], Buffer>();
 /** Offsets of the header fields that enable the write-ahead log (https://sqlite.org/fileformat.html, 1.3.3). */
 const FORMAT_VERSIONS = [18, 19];
 const WITH_WAL = 2;
 const WITHOUT_WAL = 1;
 
 /** Returns the content of an empty database with its schema. Copying it takes a quarter of the time of creating the schema. */
-function emptyDatabase(kind: DatabaseName["kind"]): Buffer {
-  const known = emptyDatabases.get(kind);
+function emptyDatabase(migrations: readonly string[]): Buffer {
+  const known = emptyDatabases.get(migrations);
   if (known !== undefined) return known;
   const database = new Database(":memory:");
-  migrate(database, MIGRATIONS[kind]);
+  migrate(database, migrations);
   const content = database.serialize();
   database.close();
   for (const offset of FORMAT_VERSIONS) content[offset] = WITH_WAL;
-  emptyDatabases.set(kind, content);
+  emptyDatabases.set(migrations, content);
   return content;
 }
 

@@ -6,9 +6,10 @@ import { StorageError } from "../../log/storage-error.ts";
 /**
  * Locks the data folder for this process. SQLite's file lock is released when the process exits, even after a crash.
  *
+ * @returns a function that releases the lock
  * @throws StorageError if another process holds the lock
  */
-export function lockFolder(root: string): void {
+export function lockFolder(root: string): () => void {
   mkdirSync(root, { recursive: true });
   const database = new Database(join(root, "gateway.lock"), { timeout: 0 });
   try {
@@ -20,6 +21,7 @@ export function lockFolder(root: string): void {
     throw new StorageError("failed", "Another gateway is using this data folder. Stop it, or set DATA_DIR to another folder.");
   }
   held.push(database);
+  return () => void database.close();
 }
 
 /** Whether a gateway uses the data folder. */

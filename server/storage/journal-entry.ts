@@ -1,6 +1,6 @@
 import { v7 as uuidv7 } from "uuid";
 import type { JournalData } from "../../generated/gateway/types.ts";
-import type { Statement } from "./requests.ts";
+import type { Change, Statement } from "./requests.ts";
 
 /** Cause of a change, as recorded in the journal of the tenant. */
 export interface Origin {
@@ -80,6 +80,25 @@ export function journalEntry<Data = JournalData>(
 /** Whether a statement records an entry. */
 export function isEntry(sql: string): boolean {
   return sql === INSERT || sql === INSERT_AFTER_CHANGE;
+}
+
+/** Returns the entries that a change records if its statements change rows. */
+export function entriesIn({ statements }: Change): Pick<StoredEntry, "type" | "subject" | "actor" | "data" | "change">[] {
+  return statements.flatMap(({ sql, params }) => {
+    if (!isEntry(sql)) return [];
+    const [, type, subject, , actor, , , data, change] = params as [
+      string,
+      string,
+      string,
+      number,
+      string,
+      null,
+      null,
+      string,
+      string | null,
+    ];
+    return { type, subject, actor, data, change };
+  });
 }
 
 /** Returns the statement that records something that changed no row. */

@@ -50,6 +50,12 @@ export class Journal {
    */
   async append(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     const { bytes, payloads } = encodeBatch(drafts);
+    await this.appendEncoded(bytes);
+    return payloads;
+  }
+
+  /** Like `append`, for a batch that is encoded. */
+  async appendEncoded(bytes: Buffer): Promise<void> {
     try {
       if (this.#hasIncompleteBatch) await this.#truncate();
       if (this.#offset >= SEGMENT_BYTES) await this.#rotate();
@@ -57,7 +63,6 @@ export class Journal {
     } catch (error) {
       throw toStorageError(error);
     }
-    return payloads;
   }
 
   /** Continues in a new segment, so that the current one can be removed. Must not overlap with `append`. */

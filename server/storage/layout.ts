@@ -1,11 +1,26 @@
 import { join } from "node:path";
 
-/** Paths of all files in the data folder. */
-export class Layout {
-  readonly root: string;
+/** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
+export type Folders = string | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string } };
 
-  constructor(root: string) {
-    this.root = root;
+/** Paths of all files of a gateway. */
+export class Layout {
+  /** For the layout of another thread or process. */
+  readonly folders: Folders;
+  /** Folder of the databases and the journal. */
+  readonly root: string;
+  /** Folder of all other files. It differs from `root` only in a cluster. */
+  readonly files: string;
+
+  constructor(folders: Folders) {
+    this.folders = folders;
+    this.root = typeof folders === "string" ? folders : folders.root;
+    this.files = typeof folders === "string" ? folders : folders.shared.root;
+  }
+
+  /** Whether the databases are copies of what PostgreSQL holds. */
+  get hasCopies(): boolean {
+    return typeof this.folders !== "string";
   }
 
   get journal(): string {
@@ -21,8 +36,14 @@ export class Layout {
     return join(this.root, "tenants");
   }
 
+  /** Folder with the databases of a tenant. */
   tenant(tenantId: string): string {
     return join(this.tenants, tenantId);
+  }
+
+  /** Folder with the other files of a tenant. */
+  tenantFiles(tenantId: string): string {
+    return join(this.files, "tenants", tenantId);
   }
 
   registry(tenantId: string): string {
@@ -46,12 +67,12 @@ export class Layout {
 
   /** Folder for files about API keys that belong to no tenant. */
   get apiKeys(): string {
-    return join(this.root, "api-keys");
+    return join(this.files, "api-keys");
   }
 
   /** Keys that encrypt stored secrets, unless `ENCRYPTION_KEYS` is set. */
   get encryptionKeys(): string {
-    return join(this.root, "encryption-keys");
+    return join(this.files, "encryption-keys");
   }
 
   /** Port and secret of the proxy by which git reaches GitHub. */
@@ -59,14 +80,14 @@ export class Layout {
     return join(this.root, "git-proxy");
   }
 
-  /** Folder for uploads that are being received. */
+  /** Folder for uploads that this gateway is receiving. */
   get incoming(): string {
-    return join(this.root, "incoming");
+    return join(this.files, "incoming", typeof this.folders === "string" ? "" : this.folders.shared.gatewayId);
   }
 
   /** Folder with the content of uploaded files. */
   objects(tenantId: string): string {
-    return join(this.tenant(tenantId), "objects");
+    return join(this.tenantFiles(tenantId), "objects");
   }
 
   /** Content of uploaded files, by its hash. */
@@ -76,12 +97,12 @@ export class Layout {
 
   /** Folder with the bytes of unfinished resumable uploads. */
   uploads(tenantId: string): string {
-    return join(this.tenant(tenantId), "uploads");
+    return join(this.tenantFiles(tenantId), "uploads");
   }
 
   /** Folder with the skills of a tenant. */
   skills(tenantId: string): string {
-    return join(this.tenant(tenantId), "skills");
+    return join(this.tenantFiles(tenantId), "skills");
   }
 
   /** Archive with the files of a skill, by its hash. */
@@ -90,15 +111,20 @@ export class Layout {
   }
 
   get sessions(): string {
-    return join(this.root, "sessions");
+    return join(this.files, "sessions");
   }
 
   session(sessionId: string): string {
     return join(this.sessions, sessionId);
   }
 
+  /** Folder with the database of a session. It differs from `session` only in a cluster. */
+  sessionData(sessionId: string): string {
+    return join(this.root, "sessions", sessionId);
+  }
+
   sessionDatabase(sessionId: string): string {
-    return join(this.session(sessionId), "session.db");
+    return join(this.sessionData(sessionId), "session.db");
   }
 
   /** Working folder of the agent. */
@@ -128,7 +154,7 @@ export class Layout {
 
   /** Folder for deleted sessions that have not been removed completely. */
   get trash(): string {
-    return join(this.root, "trash");
+    return join(this.files, "trash");
   }
 
   /** Entry of a deleted session in the trash. The folder of the session is moved there. */

@@ -251,6 +251,18 @@ export class LogApplier {
     return { row: { ...row, epoch: row.epoch || epoch }, ...readOpenTurns(database) };
   }
 
+  /** Removes the database of a session that PostgreSQL holds, and drops its pending events. */
+  removeCopy(sessionId: string): void {
+    this.#release(sessionId);
+    this.#removeDatabase(sessionId);
+  }
+
+  #removeDatabase(sessionId: string): void {
+    this.#pool.release({ kind: "session", sessionId });
+    // Otherwise it is removed with the other files of the session.
+    if (this.#layout.hasCopies) rmSync(this.#layout.sessionData(sessionId), { recursive: true, force: true });
+  }
+
   #applyWhile(include: (entry: [string, Backlog]) => boolean, shouldContinue: () => boolean = () => true): Fault[] {
     const faults: Fault[] = [];
     const written = new Map<string, ProjectedSession[]>();
@@ -326,7 +338,7 @@ export class LogApplier {
     if (section.kind === SECTION.deleted) {
       const { tenantId, logId: sessionId, payload } = section;
       const pending = this.#take(sessionId);
-      this.#pool.release({ kind: "session", sessionId });
+      this.#removeDatabase(sessionId);
       // Deletions recorded by version 0.1.0 have no origin.
       const origin = payload.length === 0 ? BY_GATEWAY : (JSON.parse(payload.toString("utf8")) as Origin);
       const sections = pending.map((earlier) => earlier.section);
@@ -367,13 +379,13 @@ export class LogApplier {
   /** Saves the events of a session to a file beside its corrupt database, so that the journal can be removed. */
   #park(sessionId: string, backlog: Backlog): void {
     const sections = backlog.sections.map(({ section }) => section);
-    appendFileSync(join(this.#layout.session(sessionId), PARKED), encodeSections(sections));
+    appendFileSync(join(this.#layout.sessionData(sessionId), PARKED), encodeSections(sections));
     this.#release(sessionId);
   }
 
   /** Applies parked events. If the database is still corrupt, they stay parked. */
   #unpark(tenantId: string, sessionId: string): void {
-    const path = join(this.#layout.session(sessionId), PARKED);
+    const path = join(this.#layout.sessionData(sessionId), PARKED);
     if (!existsSync(path)) return;
     const { sections } = decodeBatches(readFileSync(path));
     const row = applySections(this.#pool.get({ kind: "session", sessionId }), () => this.#sessionRow(tenantId, sessionId), sections);

@@ -18,7 +18,7 @@ export interface ProjectedSession extends SessionTotals {
 }
 
 const UPDATE = `
-  UPDATE sessions SET status = ?, last_seq = ?, updated_at = max(updated_at, ?), queued_turns = ?, epoch = ?,
+  UPDATE sessions SET status = ?, last_seq = ?, updated_at = max(updated_at, ?), queued_turns = ?, epoch = coalesce(?, epoch),
     input_tokens = ?, output_tokens = ?, cost_amount = ?, cost_currency = ?
   WHERE id = ?`;
 
@@ -39,32 +39,36 @@ interface JournaledRow {
  * the tenant was removed: nothing that an earlier process has left creates it again.
  */
 export function projectSessions(pool: DatabasePool, tenantId: string, sessions: readonly ProjectedSession[]): void {
-  const registry = pool.find({ kind: "registry", tenantId });
+  const registry = writableRegistry(pool, tenantId);
   if (registry === undefined) return;
   registry.transaction(() => {
     for (const session of sessions) {
-      const { sessionId, status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, cost, sections = [] } = session;
+      const { sessionId, sections = [] } = session;
       const { entries, accounts } = newEntries(registry, sessionId, sections);
-      registry
-        .statement(UPDATE)
-        .run(
-          status,
-          lastSeq,
-          updatedAt,
-          queuedTurns,
-          epoch,
-          inputTokens,
-          outputTokens,
-          cost?.amount ?? null,
-          cost?.currency ?? null,
-          sessionId,
-        );
       const answers = sections.flatMap(answerOf);
-      insert(registry, [...entries, ...answers, ...accounts]);
+      insert(registry, [updateTotals(session), ...entries, ...answers, ...accounts]);
       registry.countRows(1 + entries.length + answers.length + accounts.length);
       if (entries.length > 0) pool.recorded.add(tenantId);
     }
   });
+}
+
+/** Returns the statement that updates the row of a session. Keeps the epoch if it is null. */
+export function updateTotals(session: Omit<ProjectedSession, "epoch"> & { epoch: string | null }): Statement {
+  const { sessionId, status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, cost } = session;
+  const costs = [cost?.amount ?? null, cost?.currency ?? null];
+  return { sql: UPDATE, params: [status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, ...costs, sessionId] };
+}
+
+/** Returns the statement that removes the row of a session, and the one that records it. */
+export function deletionOf(sessionId: string, origin: Origin): [Statement, Statement] {
+  const deleted = { type: "session.deleted", subject: `sessions/${sessionId}`, data: {}, before: {}, after: null } as const;
+  return [{ sql: "DELETE FROM sessions WHERE id = ?", params: [sessionId] }, journalEntry(origin, deleted)];
+}
+
+/** Returns undefined if the tenant was removed, or in a cluster, whose commits carry these changes themselves. */
+function writableRegistry(pool: DatabasePool, tenantId: string): OpenDatabase | undefined {
+  return pool.hasCopies ? undefined : pool.find({ kind: "registry", tenantId });
 }
 
 /** Returns the statements that record the events that the row of a session does not include yet, and those that charge its turns. */
@@ -128,14 +132,13 @@ export function unregisterSession(
   origin: Origin,
   sections: readonly Section[],
 ): void {
-  const registry = pool.find({ kind: "registry", tenantId });
+  const registry = writableRegistry(pool, tenantId);
   if (registry === undefined) return;
   registry.transaction(() => {
     const { entries, accounts } = newEntries(registry, sessionId, sections);
     insert(registry, accounts);
-    registry.statement("DELETE FROM sessions WHERE id = ?").run(sessionId);
-    const deleted = { type: "session.deleted", subject: `sessions/${sessionId}`, data: {}, before: {}, after: null } as const;
-    insert(registry, [...entries, journalEntry(origin, deleted)]);
+    const [removal, entry] = deletionOf(sessionId, origin);
+    insert(registry, [removal, ...entries, entry]);
   });
   pool.recorded.add(tenantId);
 }

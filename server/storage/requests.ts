@@ -1,6 +1,7 @@
-import type { DatabaseName } from "./database-pool.ts";
+import type { DatabaseName, SchemaSteps } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
 import type { JournalPosition } from "./journal.ts";
+import type { Folders } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
 
@@ -59,6 +60,12 @@ export interface WriterCalls {
   release: { request: { position: JournalPosition; databases: readonly DatabaseName[] }; result: null };
   /** Rewrites a database, so that its files hold nothing that was deleted. */
   vacuum: { request: { database: DatabaseName }; result: null };
+  /** In a cluster: replaces the migrations of the platform and the registries, and applies them to all of these databases. */
+  useSchema: { request: { steps: SchemaSteps }; result: null };
+  /** Returns the content of a database; null if it does not exist. */
+  serialize: { request: { database: DatabaseName }; result: Uint8Array | null };
+  /** In a cluster: removes the database of a session, and drops its pending events. */
+  removeCopy: { request: { position: JournalPosition; sessionId: string }; result: null };
   /** Applies all events, and closes all databases. */
   close: { request: { position: JournalPosition }; result: null };
 }
@@ -103,7 +110,7 @@ export type ThreadMessage =
 export interface ThreadOptions {
   /** URL of the module that the thread runs. */
   module: string;
-  root: string;
+  root: Folders;
   /** Maximum number of open databases. */
   databases: number;
 }

@@ -25,6 +25,11 @@ const RECORDED = new Set<string>([
   "steered",
 ] satisfies DurableEvent["type"][]);
 
+/** Whether events of a type are recorded in the journal of the tenant. */
+export function isRecorded(type: string): boolean {
+  return RECORDED.has(type);
+}
+
 /** Returns the events of a session log that are recorded in the journal of the tenant. */
 export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
   const events: DurableEvent[] = [];
@@ -34,7 +39,7 @@ export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
       const { start, end } = frameAt(payload, offset);
       offset = end;
       const head = payload.toString("latin1", start, Math.min(end, start + TYPE_BYTES));
-      if (RECORDED.has(eventTypeOf(head))) events.push(JSON.parse(payload.toString("utf8", start, end)) as DurableEvent);
+      if (isRecorded(eventTypeOf(head))) events.push(JSON.parse(payload.toString("utf8", start, end)) as DurableEvent);
     }
   }
   return events;

@@ -4,30 +4,20 @@ import type { EventSource } from "../../log/replay.ts";
 import { StorageError, toStorageError } from "../../log/storage-error.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
-import { Journal, type JournalPosition } from "./journal.ts";
-import { Layout, segmentNumber } from "./layout.ts";
+import type { Journal, JournalPosition } from "./journal.ts";
+import { type Layout, segmentNumber } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { Change, EventRun, JournalScope, ReaderCalls, SqlValue, Statement, WriterCalls } from "./requests.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
-import { type FaultListener, ThreadClient } from "./thread-client.ts";
+import { type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
+import type { FaultListener, ThreadClient } from "./thread-client.ts";
 
 /** Number of committed bytes after which the writer thread is notified at once. */
 const NOTICE_BYTES = 1024 * 1024;
 /** Number of committed bytes that the writer thread has not been notified of. Beyond it, commits wait. */
 const UNANNOUNCED_BYTES = 64 * 1024 * 1024;
-/** Share of the open databases available to the writer thread. The reader thread gets the rest. */
-const WRITER_SHARE = 0.75;
 /** Maximum delay before the writer thread is notified of a commit, in ms. */
 const NOTICE_DELAY_MS = 20;
-
-export interface StorageOptions {
-  root: string;
-  /** Maximum number of open SQLite databases. */
-  openDatabases: number;
-  onFault: FaultListener;
-}
-
-type EntryListeners = Set<(tenantId: string) => void>;
 
 /**
  * Stores the data of the gateway on disk: a journal for commits, and SQLite databases in two worker threads. Does not block the event
@@ -45,13 +35,11 @@ export class Storage {
   readonly #journal: Journal;
   readonly #changes = new ChangeQueue(
     (changes) => this.#writer.call("transact", { changes }),
-    (change) => {
-      for (const listener of this.#changeListeners) listener(change);
-    },
+    (change) => this.changed(change, true),
   );
-  readonly #changeListeners = new Set<(change: Change) => void>();
+  readonly #changeListeners = new Set<(change: Change, isOwn: boolean) => void>();
   readonly #onFault: FaultListener;
-  readonly #entryListeners: EntryListeners;
+  readonly #entryListeners: StorageParts["entryListeners"];
   /** Committed bytes that the writer thread has not been notified of. */
   #unannounced = 0;
   #notice: Promise<unknown> | undefined;
@@ -65,14 +53,7 @@ export class Storage {
   /** Settles when the latest write to the journal has ended. */
   #writing: Promise<unknown> = Promise.resolve();
 
-  private constructor(
-    layout: Layout,
-    writer: ThreadClient<WriterCalls>,
-    reader: ThreadClient<ReaderCalls>,
-    journal: Journal,
-    onFault: FaultListener,
-    entryListeners: EntryListeners,
-  ) {
+  protected constructor({ layout, writer, reader, journal, onFault, entryListeners }: StorageParts) {
     this.#entryListeners = entryListeners;
     this.layout = layout;
     this.#writer = writer;
@@ -82,31 +63,9 @@ export class Storage {
   }
 
   /** Starts the threads, and applies what earlier processes have left in the journal. */
-  static async open({ root, openDatabases, onFault }: StorageOptions): Promise<{ storage: Storage; unreadableBytes: number }> {
-    const layout = new Layout(root);
-    const writers = Math.floor(openDatabases * WRITER_SHARE);
-    const entryListeners: EntryListeners = new Set();
-    const writer = new ThreadClient<WriterCalls>(
-      new URL("./writer.worker.ts", import.meta.url),
-      { root, databases: writers },
-      onFault,
-      (tenantIds) => {
-        for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId);
-      },
-    );
-    const reader = new ThreadClient<ReaderCalls>(
-      new URL("./reader.worker.ts", import.meta.url),
-      { root, databases: openDatabases - writers },
-      onFault,
-    );
-    try {
-      const { nextSegment, unreadableBytes } = await writer.call("recover", {});
-      const journal = await Journal.open(layout.journal, nextSegment);
-      return { storage: new Storage(layout, writer, reader, journal, onFault, entryListeners), unreadableBytes };
-    } catch (error) {
-      await Promise.all([writer.terminate(), reader.terminate()]);
-      throw error;
-    }
+  static async open(options: StorageOptions): Promise<{ storage: Storage; unreadableBytes: number }> {
+    const { parts, unreadableBytes } = await startStorage(options);
+    return { storage: new Storage(parts), unreadableBytes };
   }
 
   /**
@@ -119,9 +78,21 @@ export class Storage {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
     const payloads = await this.#inTurn(() => this.#journal.append(drafts));
     for (const payload of payloads) this.#unannounced += payload.length;
-    if (this.#unannounced > NOTICE_BYTES) void this.#notify();
-    else this.#notifyLater();
+    this.#notifySoon();
     return payloads;
+  }
+
+  /** Like `commit`, for a batch that is encoded. Calls may overlap. */
+  protected async commitEncoded(batch: Buffer): Promise<void> {
+    if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
+    await this.#inTurn(() => this.#journal.appendEncoded(batch));
+    this.#unannounced += batch.length;
+    this.#notifySoon();
+  }
+
+  /** Calls the listeners of `onChange`. */
+  protected changed(change: Change, isOwn: boolean): void {
+    for (const listener of this.#changeListeners) listener(change, isOwn);
   }
 
   /**
@@ -129,7 +100,7 @@ export class Storage {
    * For a session, this also holds while the disk is full. The registry has no current `queued_turns`.
    */
   async applyJournal(scope: JournalScope): Promise<void> {
-    const isApplied = await this.#write("applyJournal", { position: this.#position, scope });
+    const isApplied = await this.write("applyJournal", { position: this.position, scope });
     if (!("sessionId" in scope)) return;
     if (isApplied) this.#unapplied.delete(scope.sessionId);
     else this.#unapplied.add(scope.sessionId);
@@ -137,7 +108,7 @@ export class Storage {
 
   /** Opens the database of a session, and reads the data needed to load the session; null if the session was deleted. */
   hydrate(tenantId: string, sessionId: string): Promise<HydratedSession | null> {
-    return this.#write("hydrate", { position: this.#position, tenantId, sessionId });
+    return this.write("hydrate", { position: this.position, tenantId, sessionId });
   }
 
   /**
@@ -145,13 +116,13 @@ export class Storage {
    * one that fails does not affect the others.
    */
   transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {
-    return this.#isSealed(database) ? Promise.reject(sealed()) : this.#changes.add({ database, statements });
+    return this.isSealed(database) ? Promise.reject(sealed()) : this.#changes.add({ database, statements });
   }
 
   /** Runs statements that record no entries in a transaction. Returns the rows that each returns, such as those of `RETURNING`. */
   async transactAndRead<Rows extends readonly unknown[][]>(database: DatabaseName, statements: readonly Statement[]): Promise<Rows> {
-    if (this.#isSealed(database)) throw sealed();
-    return (await this.#write("transactAndRead", { database, statements })) as unknown as Rows;
+    if (this.isSealed(database)) throw sealed();
+    return (await this.write("transactAndRead", { database, statements })) as unknown as Rows;
   }
 
   /** Calls a listener after entries were added to the journal of a tenant. Returns a function that removes it. */
@@ -160,15 +131,15 @@ export class Storage {
     return () => void this.#entryListeners.delete(listener);
   }
 
-  /** Calls a listener after each change that `transact` has made. Returns a function that removes it. */
-  onChange(listener: (change: Change) => void): () => void {
+  /** Calls a listener after each change that `transact` has made, on any gateway. Returns a function that removes it. */
+  onChange(listener: (change: Change, isOwn: boolean) => void): () => void {
     this.#changeListeners.add(listener);
     return () => void this.#changeListeners.delete(listener);
   }
 
   /** Reads rows. `hydrate` must have opened the database of a session before. */
   async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
-    if (this.#isSealed(database)) throw sealed();
+    if (this.isSealed(database)) throw sealed();
     const read = () => this.#reader.call("query", { database, sql, params });
     if (database.kind !== "session") {
       return (await read().catch(async (error: unknown) => {
@@ -178,7 +149,7 @@ export class Storage {
       })) as Row[];
     }
     const { sessionId } = database;
-    return (await this.#readSession(sessionId, read, () => this.#write("query", { sessionId, sql, params }))) as Row[];
+    return (await this.#readSession(sessionId, read, () => this.write("query", { sessionId, sql, params }))) as Row[];
   }
 
   /** Reads consecutive events of a session log. Call `applyJournal` first. */
@@ -186,18 +157,18 @@ export class Storage {
     return this.#readSession(
       request.sessionId,
       () => this.#reader.call("events", request),
-      () => this.#write("events", request),
+      () => this.write("events", request),
     );
   }
 
   /** Opens the log of a room, and creates it if it is missing. */
   openRoomLog(tenantId: string, log: RoomLogRequest): Promise<RoomLogState> {
-    return this.#write("openRoomLog", { position: this.#position, tenantId, log });
+    return this.write("openRoomLog", { position: this.position, tenantId, log });
   }
 
   /** Applies the committed events of a tenant's rooms, so that `roomEvents` includes them. */
   async applyRoomEvents(tenantId: string): Promise<void> {
-    await this.#write("applyRoomEvents", { position: this.#position, tenantId });
+    await this.write("applyRoomEvents", { position: this.position, tenantId });
   }
 
   /** Reads events of a room whose log was opened. */
@@ -208,7 +179,7 @@ export class Storage {
   /** Applies the committed events of a tenant's rooms, and closes their database. */
   async closeRooms(tenantId: string): Promise<void> {
     await this.release({ kind: "rooms", tenantId });
-    await this.#write("closeRooms", { position: this.#position, tenantId });
+    await this.write("closeRooms", { position: this.position, tenantId });
   }
 
   /** Reads through the reader thread, or through the writer thread if the disk is full. */
@@ -231,7 +202,7 @@ export class Storage {
   /** Applies all committed events, and closes databases in both threads. They are opened again when they are used. */
   async releaseAll(databases: readonly DatabaseName[]): Promise<void> {
     await Promise.all(databases.map((database) => this.release(database)));
-    await this.#write("release", { position: this.#position, databases });
+    await this.write("release", { position: this.position, databases });
   }
 
   /** Rejects every later use of a tenant's registry, so that no late write creates it again after it was removed. */
@@ -241,7 +212,7 @@ export class Storage {
 
   /** Rewrites a database, so that its files hold nothing that was deleted. */
   async vacuum(database: DatabaseName): Promise<void> {
-    await this.#write("vacuum", { database });
+    await this.write("vacuum", { database });
   }
 
   /**
@@ -251,7 +222,7 @@ export class Storage {
    */
   async emptyJournal(): Promise<void> {
     await this.#inTurn(() => this.#journal.beginSegment());
-    const { segment } = this.#position;
+    const { segment } = this.position;
     await this.releaseAll([]);
     const isLeft = (name: string) => (segmentNumber(name) ?? segment) < segment;
     if ((await readdir(this.layout.journal)).some(isLeft)) throw new StorageError("failed", "Events in the journal could not be applied.");
@@ -265,7 +236,7 @@ export class Storage {
    */
   async check(stalled: boolean): Promise<void> {
     if (stalled) throw new StorageError("full", "The disk is full.");
-    await Promise.all([this.#write("committed", { position: this.#position }), this.#reader.call("ping", {})]);
+    await Promise.all([this.write("committed", { position: this.position }), this.#reader.call("ping", {})]);
   }
 
   /** Applies all committed events, and stops the threads. */
@@ -276,17 +247,17 @@ export class Storage {
     // The last connection to a database must be the writer's: it removes the write-ahead log, which a reader cannot do.
     await this.#reader.call("close", {});
     await this.#journal.close();
-    await this.#write("close", { position: this.#position });
+    await this.write("close", { position: this.position });
     await Promise.all([this.#writer.terminate(), this.#reader.terminate()]);
   }
 
   /** Calls a function of the writer thread after all changes that were requested before. */
-  #write<Name extends keyof WriterCalls>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]> {
+  protected write<Name extends keyof WriterCalls>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]> {
     this.#changes.flush();
     return this.#writer.call(call, request);
   }
 
-  #isSealed(database: DatabaseName): boolean {
+  protected isSealed(database: DatabaseName): boolean {
     return "tenantId" in database && this.#sealed.has(database.tenantId);
   }
 
@@ -297,8 +268,13 @@ export class Storage {
     return written;
   }
 
-  get #position(): JournalPosition {
+  protected get position(): JournalPosition {
     return this.#journal.position;
+  }
+
+  #notifySoon(): void {
+    if (this.#unannounced > NOTICE_BYTES) void this.#notify();
+    else this.#notifyLater();
   }
 
   #notifyLater(): void {
@@ -307,8 +283,8 @@ export class Storage {
 
   /** Notifies the writer thread of all commits. Resolves when its backlog is small enough for more. */
   async #announce(): Promise<void> {
-    let hasRoom = await this.#write("committed", { position: this.#position });
-    while (!hasRoom) hasRoom = await this.#write("reduceBacklog", {});
+    let hasRoom = await this.write("committed", { position: this.position });
+    while (!hasRoom) hasRoom = await this.write("reduceBacklog", {});
   }
 
   #notify(): Promise<unknown> {

@@ -30,7 +30,7 @@ const RETRY_MS = 1000;
 
 const { root, databases } = workerData as ThreadOptions;
 const layout = new Layout(root);
-lockFolder(root);
+lockFolder(layout.root);
 mkdirSync(layout.journal, { recursive: true });
 const pool = new DatabasePool({ layout, capacity: databases, readonly: false });
 const applier = new LogApplier({ pool, layout, onFault: (fault) => report([fault]) });
@@ -109,6 +109,18 @@ serveCalls<WriterCalls>(
     },
     vacuum({ database }: WriterCalls["vacuum"]["request"]) {
       pool.get(database).vacuum();
+      return null;
+    },
+    useSchema({ steps }: WriterCalls["useSchema"]["request"]) {
+      pool.useSchema(steps);
+      return null;
+    },
+    serialize({ database }: WriterCalls["serialize"]["request"]) {
+      return pool.find(database)?.serialize() ?? null;
+    },
+    removeCopy({ position, sessionId }: WriterCalls["removeCopy"]["request"]) {
+      applier.ingest(position);
+      applier.removeCopy(sessionId);
       return null;
     },
     close({ position }: WriterCalls["close"]["request"]) {

@@ -3,9 +3,12 @@ import type { RoomsFile } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import { type App, startApp } from "../app/app.ts";
+import { joinCluster } from "../app/join-cluster.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import { type Config, readConfig } from "../config/environment.ts";
 import { HttpListener } from "../http/http-listener.ts";
 import { createLogger } from "../observability/logger.ts";
+import { Metrics } from "../observability/metrics.ts";
 import { NO_TRACING } from "../observability/tracing.ts";
 import { devVerifier, type TokenVerifier } from "../people/auth/authenticator.ts";
 import { GatewayError } from "../request/gateway-error.ts";
@@ -22,6 +25,8 @@ export interface TestGatewayOptions {
   withTokens?: boolean;
   /** Verifies tokens in place of the one that takes `tenant~user`; goes with `withTokens`. */
   verifier?: TokenVerifier;
+  /** Further environment variables. */
+  env?: Record<string, string>;
   config?: Partial<Config>;
   now?: () => number;
   logLevel?: string;
@@ -34,6 +39,8 @@ export interface TestGateway {
   dataDir: string;
   url: string;
   app: App;
+  /** Null without `DATABASE_URL`. */
+  cluster: Cluster | null;
   /** A connected client; authenticated when `token` is given or the gateway is in dev mode. */
   connect(token?: string): Promise<TestClient>;
   /** A client that has not authenticated yet. */
@@ -56,17 +63,18 @@ export async function startTestGateway(options: TestGatewayOptions = {}): Promis
   const dataDir = options.dataDir ?? (await temporaryFolder());
   const { withTokens = false } = options;
   const env = withTokens ? { DEV_MODE: "false", AUTH_URL: "https://issuer.example", HOST: "127.0.0.1" } : {};
-  const config = { ...readConfig({ ...env, PORT: "0", DATA_DIR: dataDir }), ...options.config };
+  const config = { ...readConfig({ ...env, ...options.env, PORT: "0", DATA_DIR: dataDir }), ...options.config };
+  const log = createLogger(options.logLevel ?? "silent", options.logTo && { write: options.logTo });
+  const tools = { config, version: "0.0.0-test", tracing: NO_TRACING, metrics: new Metrics(), log };
+  const cluster = await joinCluster(tools);
   const app = await startApp({
-    config,
+    ...tools,
+    cluster,
     listener: await HttpListener.open(config),
-    version: "0.0.0-test",
     catalogue: options.catalogue ?? new AgentCatalogue(),
     predefinedRooms: options.predefinedRooms ?? {},
     podium: options.podium ?? null,
     verifier: withTokens ? (options.verifier ?? namingVerifier) : devVerifier,
-    tracing: NO_TRACING,
-    log: createLogger(options.logLevel ?? "silent", options.logTo && { write: options.logTo }),
     ...(options.now === undefined ? {} : { now: options.now }),
   });
   let closed: Promise<void> | undefined;
@@ -80,6 +88,7 @@ export async function startTestGateway(options: TestGatewayOptions = {}): Promis
     dataDir,
     url,
     app,
+    cluster,
     connect: (token) => TestClient.connect(url, token),
     async open() {
       const client = TestClient.open(url);

@@ -1,0 +1,139 @@
+import { StorageError, toStorageError } from "../../../log/storage-error.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { DatabaseName, SchemaSteps } from "../../storage/database-pool.ts";
+import type { TransferredError } from "../../storage/fault.ts";
+import type { Change } from "../../storage/requests.ts";
+import type { LocalCopy } from "../local-copy.ts";
+import type { Entry, PlacedEntry } from "./entries.ts";
+
+/** State that follows from the log of changes, beside the databases. */
+export interface CopiesState {
+  readonly steps: SchemaSteps;
+  /** Tenants that were purged. */
+  readonly dropped: readonly string[];
+}
+
+export type NewsListener = (data: never, from: string) => void;
+
+/** Errors of a machine, as opposed to those that a statement has on every gateway. */
+const OF_MACHINE = /^(SQLITE_(IOERR|CANTOPEN|NOMEM|BUSY|LOCKED|READONLY|PERM|PROTOCOL|INTERRUPT)|E[A-Z]+:|A storage thread)/;
+
+/** Returns the tenant of a database that is shared through the log of changes; empty for the platform. */
+export function tenantOf(database: DatabaseName): string {
+  return "tenantId" in database ? database.tenantId : "";
+}
+
+export function databaseOf(tenantId: string): DatabaseName {
+  return tenantId === "" ? { kind: "platform" } : { kind: "registry", tenantId };
+}
+
+/** Applies entries to this gateway's copies of the platform and of all registries, and passes news on. */
+export class Copies {
+  /** Number of the last entry that may have changed a database since the snapshot that was loaded, by tenant. */
+  readonly changedAt = new Map<string, number>();
+  readonly #id: string;
+  readonly #local: LocalCopy;
+  readonly #log: Logger;
+  readonly #listeners = new Map<string, NewsListener[]>();
+  #state: CopiesState = { steps: { platform: [], registry: [] }, dropped: [] };
+  #dropped = new Set<string>();
+
+  constructor(id: string, local: LocalCopy, log: Logger) {
+    this.#id = id;
+    this.#local = local;
+    this.#log = log;
+  }
+
+  get state(): CopiesState {
+    return this.#state;
+  }
+
+  /** Continues from a snapshot whose files were written. */
+  async restore(state: CopiesState): Promise<void> {
+    this.#state = state;
+    this.#dropped = new Set(state.dropped);
+    await this.#local.write("useSchema", { steps: state.steps });
+  }
+
+  /** Whether the copies lack one of some migrations. */
+  lacks({ platform, registry }: SchemaSteps): boolean {
+    const { steps } = this.#state;
+    return platform.length > steps.platform.length || registry.length > steps.registry.length;
+  }
+
+  subscribe(topic: string, listener: NewsListener): void {
+    this.#listeners.set(topic, [...(this.#listeners.get(topic) ?? []), listener]);
+  }
+
+  /** See `ChangeLogOptions.apply`. */
+  async apply(entries: readonly PlacedEntry[]): Promise<unknown[]> {
+    const outcomes: unknown[] = [];
+    while (outcomes.length < entries.length) {
+      const first = outcomes.length;
+      let end = first;
+      while (this.#isChange(entries[end]?.entry)) end++;
+      if (end === first) outcomes.push(await this.#applyOne(entries[first] as PlacedEntry));
+      else for (const outcome of await this.#applyChanges(entries.slice(first, end))) outcomes.push(outcome);
+    }
+    return outcomes;
+  }
+
+  #isChange(entry: Entry | undefined): boolean {
+    return entry?.kind === "change" && !this.#dropped.has(tenantOf(entry.change.database));
+  }
+
+  /** Applies consecutive transactions with one commit for each database. */
+  async #applyChanges(entries: readonly PlacedEntry[]): Promise<unknown[]> {
+    const changes = entries.map(({ entry }) => (entry as { change: Change }).change);
+    const outcomes = await this.#local.write("transact", { changes });
+    return outcomes.map((outcome, index) => {
+      const { number, gateway } = entries[index] as PlacedEntry;
+      const change = changes[index] as Change;
+      this.changedAt.set(tenantOf(change.database), number);
+      if (!Array.isArray(outcome)) return this.#refusal(outcome, gateway);
+      this.#tell(() => this.#local.changed(change, gateway === this.#id));
+      return outcome;
+    });
+  }
+
+  async #applyOne({ number, gateway, entry }: PlacedEntry): Promise<unknown> {
+    switch (entry.kind) {
+      case "change":
+      case "read":
+        if (this.#dropped.has(tenantOf(entry.change.database))) return new StorageError("failed", "The tenant was purged.");
+        this.changedAt.set(tenantOf(entry.change.database), number);
+        return this.#local.write("transactAndRead", entry.change).catch((error: unknown) => this.#refusal(toStorageError(error), gateway));
+      case "news":
+        if (gateway === this.#id) return null;
+        for (const listener of this.#listeners.get(entry.topic) ?? []) this.#tell(() => listener(entry.data as never, gateway));
+        return null;
+      case "schema":
+        return this.lacks(entry.steps) ? this.restore({ ...this.#state, steps: entry.steps }) : null;
+      case "drop":
+        this.#dropped.add(entry.tenantId);
+        this.#state = { ...this.#state, dropped: [...this.#dropped] };
+        this.changedAt.set(entry.tenantId, number);
+        return this.#local.dropTenant(entry.tenantId);
+      default:
+        return null;
+    }
+  }
+
+  /** Returns the error of a transaction that has failed on every gateway. Throws that of one that has failed only here. */
+  #refusal({ failure, message }: TransferredError, gateway: string): StorageError {
+    const error = new StorageError(failure, message);
+    if (failure === "condition") return error;
+    if (failure !== "failed" || OF_MACHINE.test(message)) throw error;
+    if (gateway === this.#id) this.#log.debug({ error }, "a transaction failed");
+    return error;
+  }
+
+  /** Calls a listener, which must not stop the log. */
+  #tell(call: () => void): void {
+    try {
+      call();
+    } catch (error) {
+      this.#log.error({ error }, "handling a change of the cluster failed");
+    }
+  }
+}

@@ -1,0 +1,22 @@
+import type { SchemaSteps } from "../../storage/database-pool.ts";
+import type { Change } from "../../storage/requests.ts";
+
+/** An entry of the table `changes`. A gateway ignores kinds that it does not know. */
+export type Entry =
+  /** A transaction. Its outcome is the number of changed rows of each statement. */
+  | { kind: "change"; change: Change }
+  /** A transaction whose outcome is the rows that each statement returns. */
+  | { kind: "read"; change: Change }
+  | { kind: "news"; topic: string; data: unknown }
+  /** The migrations of a gateway's version. All gateways apply those that are new, so that all copies have the same tables. */
+  | { kind: "schema"; steps: SchemaSteps }
+  /** Removes the copies of a tenant. Later transactions of it fail. */
+  | { kind: "drop"; tenantId: string };
+
+/** An entry with its place in the log. */
+export interface PlacedEntry {
+  readonly number: number;
+  /** The gateway that has appended it. */
+  readonly gateway: string;
+  readonly entry: Entry;
+}

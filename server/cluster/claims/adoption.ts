@@ -1,0 +1,79 @@
+import { type Claim, Elsewhere } from "../../foundation/gateways.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { Coalesced } from "../coalesced.ts";
+import type { Database } from "../database/database.ts";
+import { type Claims, LOCK } from "./claims.ts";
+
+/** Number of claims that a gateway takes at a time, so that they spread over all gateways. */
+const AT_ONCE = 8;
+
+const OF_GONE = "owner IN (SELECT id FROM gateways WHERE gone)";
+const ORPHANS = `
+  SELECT key, tenant_id AS "tenantId" FROM claims WHERE ${OF_GONE} AND split_part(key, '/', 1) = ANY ($1) ORDER BY random() LIMIT ${AT_ONCE}`;
+/** Other kinds lapse after some time, because only a gateway of the next version may know them. */
+const LAPSE = `
+  DELETE FROM claims WHERE owner IN (SELECT id FROM gateways WHERE gone AND (gone_at < now() - interval '1 hour' OR key LIKE '${LOCK}/%'))
+    AND split_part(key, '/', 1) <> ALL ($1)`;
+
+/** Takes over the claims of gateways that are gone. */
+export class Adoption {
+  readonly #database: Database;
+  readonly #claims: Claims;
+  readonly #log: Logger;
+  readonly #resumers = new Map<string, (claim: Claim) => Promise<void>>();
+  readonly #runs = new Coalesced(() => this.#adoptAll());
+  #isOn = false;
+
+  constructor(database: Database, claims: Claims, log: Logger) {
+    this.#database = database;
+    this.#claims = claims;
+    this.#log = log;
+  }
+
+  /** See `Gateways.adopt`. */
+  add(kind: string, resume: (claim: Claim) => Promise<void>): void {
+    this.#resumers.set(kind, resume);
+  }
+
+  /** Adopts from now on. */
+  start(): Promise<void> {
+    this.#isOn = true;
+    return this.run();
+  }
+
+  /** Adopts nothing more. */
+  stop(): void {
+    this.#isOn = false;
+  }
+
+  /** Resolves when no claim of a gateway that is gone is left. Never rejects. */
+  run(): Promise<void> {
+    return this.#runs.run().catch((error: unknown) => {
+      if (this.#isOn) this.#log.warn({ error }, "taking over from a gateway failed");
+    });
+  }
+
+  /** Removes the claims that no gateway adopts. */
+  async removeLapsed(): Promise<void> {
+    if (this.#isOn) await this.#database.query(LAPSE, [[...this.#resumers.keys()]]);
+  }
+
+  async #adoptAll(): Promise<void> {
+    while (this.#isOn) {
+      const orphans = await this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()]]);
+      if (orphans.length === 0 || !this.#isOn) return;
+      await Promise.all(orphans.map((claim) => this.#adopt(claim)));
+    }
+  }
+
+  async #adopt(claim: Claim): Promise<void> {
+    try {
+      await this.#claims.claim(claim);
+    } catch (error) {
+      if (error instanceof Elsewhere) return;
+      throw error;
+    }
+    const resume = this.#resumers.get(claim.key.split("/", 1)[0] ?? "");
+    await resume?.(claim).catch((error: unknown) => this.#log.warn({ ...claim, error }, "continuing after a takeover failed"));
+  }
+}

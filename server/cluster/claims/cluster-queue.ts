@@ -1,0 +1,49 @@
+import { createHash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Elsewhere, type Gateways } from "../../foundation/gateways.ts";
+import { type Queue, SerialQueue } from "../../foundation/serial-queue.ts";
+import { LOCK } from "./claims.ts";
+
+/** Initial and maximum delay before a lock that another gateway holds is tried again, in ms. */
+const FIRST_WAIT_MS = 4;
+const LAST_WAIT_MS = 200;
+
+/** Runs functions with the same key one after the other on all gateways. */
+export class ClusterQueue implements Queue {
+  readonly #name: string;
+  readonly #gateways: Pick<Gateways, "claim" | "release" | "sync">;
+  readonly #local: SerialQueue;
+
+  /** @param local shared by all queues of this gateway, because a claim does not exclude its own owner */
+  constructor(name: string, gateways: Pick<Gateways, "claim" | "release" | "sync">, local = new SerialQueue()) {
+    this.#name = name;
+    this.#gateways = gateways;
+    this.#local = local;
+  }
+
+  run<T>(key: string, task: () => Promise<T>): Promise<T> {
+    // A key may be any text of a user.
+    const lock = `${LOCK}/${this.#name}/${createHash("sha256").update(key).digest("base64url")}`;
+    return this.#local.run(lock, async () => {
+      await this.#acquire(lock);
+      try {
+        await this.#gateways.sync();
+        return await task();
+      } finally {
+        // It fails only if this gateway is gone, which releases the lock, too.
+        this.#gateways.release(lock).catch(() => undefined);
+      }
+    });
+  }
+
+  async #acquire(key: string): Promise<void> {
+    for (let waitMs = FIRST_WAIT_MS; ; waitMs = Math.min(waitMs * 2, LAST_WAIT_MS)) {
+      try {
+        return await this.#gateways.claim({ key, tenantId: "" });
+      } catch (error) {
+        if (!(error instanceof Elsewhere)) throw error;
+      }
+      await sleep(waitMs * (0.5 + Math.random()));
+    }
+  }
+}

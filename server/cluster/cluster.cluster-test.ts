@@ -1,0 +1,87 @@
+import { existsSync } from "node:fs";
+import { expect, test } from "vitest";
+import { Elsewhere } from "../foundation/gateways.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import { temporaryFolder } from "../testing/temporary-folder.ts";
+import { type ClusterGateway, startTestCluster } from "./testing/test-cluster.ts";
+
+const sessionOf = async (gateway: ClusterGateway, id: string) => {
+  const { sessions } = await (await gateway.connect()).request({ type: "list_sessions" }, "session_list");
+  return sessions.find((session) => session.id === id);
+};
+
+test("a session continues on another gateway with the same epoch and the same bytes, until it is deleted", async () => {
+  const cluster = await startTestCluster();
+  const [first, second] = await Promise.all([cluster.start(), cluster.start()]);
+  const client = await first.connect();
+  const id = await client.createSession();
+  const { epoch } = await client.join(id);
+  const end = await client.runTurn(id, "Hello");
+  expect(await sessionOf(second, id)).toMatchObject({ name: "Hello", usage: { inputTokens: expect.any(Number) } });
+  expect((await sessionOf(second, id))?.lastSeq).toBeGreaterThanOrEqual(end.seq);
+  await expect(second.cluster.claim({ key: `session/${id}`, tenantId: "dev" })).rejects.toBeInstanceOf(Elsewhere);
+
+  await first.close();
+  const later = await second.connect();
+  expect(await later.join(id, { afterSeq: 0, epoch })).toMatchObject({ resume: "continued", epoch });
+  expect(later.eventsOf(id)).toEqual(client.eventsOf(id));
+  expect((await later.runTurn(id, "Again")).type).toBe("turn_complete");
+  const journal = "SELECT type FROM journal WHERE type LIKE 'turn.%'";
+  const types = await second.cluster.storage.query<{ type: string }>({ kind: "registry", tenantId: "dev" }, journal, []);
+  expect(types.map(({ type }) => type)).toEqual(["turn.started", "turn.completed", "turn.started", "turn.completed"]);
+
+  const { layout } = second.cluster.storage;
+  expect([layout.session(id), layout.sessionDatabase(id)].map(existsSync)).toEqual([true, true]);
+  await later.request({ type: "delete_session", sessionId: id }, "session_deleted");
+  expect([layout.session(id), layout.sessionDatabase(id)].map(existsSync)).toEqual([false, false]);
+  expect(await cluster.query("SELECT FROM log")).toEqual([]);
+  expect(await sessionOf(second, id)).toBeUndefined();
+});
+
+test("a request of another tenant for a session does not release it", async () => {
+  const gateway = await (await startTestCluster()).start({ withTokens: true });
+  const client = await gateway.connect("acme~ada");
+  const id = await client.createSession();
+  await client.join(id);
+  expect(await (await gateway.connect("other~bob")).refusal({ type: "join_session", sessionId: id })).toBe("SESSION_NOT_FOUND");
+  expect((await client.runTurn(id, "Hello")).type).toBe("turn_complete");
+});
+
+test("queues exclude each other, news arrives before a sync ends, and calls pass errors on", async () => {
+  const cluster = await startTestCluster();
+  const [{ cluster: first }, { cluster: second }] = await Promise.all([cluster.start(), cluster.start()]);
+  let running = 0;
+  const task = async () => {
+    const others = running++;
+    await first.sync();
+    running--;
+    return others;
+  };
+  const overlaps = await Promise.all([first, second].flatMap((gateway) => [1, 2, 3, 4].map(() => gateway.queue("test").run("key", task))));
+  expect(overlaps).toEqual([0, 0, 0, 0, 0, 0, 0, 0]);
+
+  const heard: unknown[] = [];
+  for (const gateway of [first, second]) gateway.subscribe("test", (data, from) => heard.push([gateway.id, data, from]));
+  await first.publish("test", { text: "a\0\ud800" });
+  await second.sync();
+  expect(heard).toEqual([[second.id, { text: "a\0\ud800" }, first.id]]);
+
+  first.serve<number>("half", (number) => {
+    if (number % 2 === 1) throw new GatewayError("CONFLICT", "It is odd.");
+    return number / 2;
+  });
+  const [peer] = second.others;
+  if (peer === undefined) throw new Error("The other gateway is unknown.");
+  expect(await second.call(peer, "half", 8)).toBe(4);
+  await expect(second.call(peer, "half", 7)).rejects.toMatchObject({ code: "CONFLICT", message: "It is odd." });
+  for (const headers of [{}, { "diminuendo-peer-key": "wrong" }]) {
+    expect((await fetch(`${peer.address}/peer/calls/half`, { method: "POST", headers, body: "{}" })).status).toBe(401);
+  }
+});
+
+test("a gateway rejects a folder that the others do not use, and one of another database", async () => {
+  const [cluster, other] = [await startTestCluster(), await startTestCluster()];
+  await cluster.start();
+  await expect(cluster.start({ env: { FILES_DIR: await temporaryFolder() } })).rejects.toThrow("Check that it is mounted.");
+  await expect(other.start({ env: { FILES_DIR: cluster.filesDir } })).rejects.toThrow("FILES_DIR belongs to another database.");
+});

@@ -1,0 +1,246 @@
+import { readdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ClusterConfig } from "../config/cluster.ts";
+import type { Claim, Gateways, Peer } from "../foundation/gateways.ts";
+import { type Queue, SerialQueue } from "../foundation/serial-queue.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { TenantGate } from "../platform/tenant-gate.ts";
+import type { SessionDirectory } from "../sessions/session-directory.ts";
+import { removeTree } from "../storage/remove-tree.ts";
+import { nullIfMissing } from "../workspace/workspace-path.ts";
+import type { ChangeLog } from "./changes/change-log.ts";
+import { Snapshots } from "./changes/snapshots.ts";
+import { Adoption } from "./claims/adoption.ts";
+import { Claims } from "./claims/claims.ts";
+import { ClusterQueue } from "./claims/cluster-queue.ts";
+import type { Database } from "./database/database.ts";
+import type { Fence } from "./fence.ts";
+import type { SharedLogs } from "./logs/shared-logs.ts";
+import type { Membership } from "./membership/membership.ts";
+import { FORGET_OLD } from "./membership/statements.ts";
+import { PeerCalls } from "./peers/peer-calls.ts";
+import type { PeerServer } from "./peers/peer-server.ts";
+import { moveSessions } from "./sessions/session-moves.ts";
+import { SessionOwnership } from "./sessions/session-ownership.ts";
+import type { SharedStorage } from "./shared-storage.ts";
+
+/** The parts that `openCluster` has started. */
+export interface ClusterParts {
+  readonly id: string;
+  readonly config: ClusterConfig;
+  readonly database: Database;
+  readonly fence: Fence;
+  readonly membership: Membership;
+  readonly peerServer: PeerServer;
+  readonly storage: SharedStorage;
+  /** Releases the lock of the data folder. */
+  readonly unlock: () => void;
+  readonly log: Logger;
+}
+
+/** Topic of the news that a gateway has joined. */
+const JOINED = "joined";
+/** Interval of looks for claims that an earlier attempt has not adopted, in ms. */
+const ADOPT_MS = 5000;
+const TIDY_MS = 60_000;
+/** Number of rows in the log of changes after which a snapshot is stored. */
+const SNAPSHOT_ROWS = 10_000;
+/** Time after which the unused copy of a session is removed, in ms. */
+const UNUSED_COPY_MS = 3_600_000;
+/** Interval of checks whether all gateways have applied a change, in ms. */
+const COMPACT_MS = 100;
+
+/** This gateway as a member of a cluster. */
+export class Cluster implements Gateways {
+  readonly isCluster = true;
+  readonly id: string;
+  readonly config: ClusterConfig;
+  readonly database: Database;
+  readonly fence: Fence;
+  readonly membership: Membership;
+  readonly peerServer: PeerServer;
+  readonly storage: SharedStorage;
+  readonly changes: ChangeLog;
+  readonly logs: SharedLogs;
+  readonly claims: Claims;
+  readonly adoption: Adoption;
+  readonly sessions: SessionOwnership;
+  readonly #parts: ClusterParts;
+  readonly #calls: PeerCalls;
+  readonly #snapshots: Snapshots;
+  readonly #locks = new SerialQueue();
+  readonly #timers: NodeJS.Timeout[] = [];
+  readonly #finishers: (() => Promise<void>)[] = [];
+  #isDraining = false;
+  #isClosed = false;
+
+  constructor(parts: ClusterParts) {
+    const { id, database, fence, membership, peerServer, storage, log } = parts;
+    const { changes, copies, local } = storage;
+    this.#parts = parts;
+    this.id = id;
+    this.config = parts.config;
+    this.database = database;
+    this.fence = fence;
+    this.membership = membership;
+    this.peerServer = peerServer;
+    this.storage = storage;
+    this.changes = changes;
+    this.logs = storage.logs;
+    this.claims = new Claims(id, database, fence);
+    this.adoption = new Adoption(database, this.claims, log);
+    this.sessions = new SessionOwnership(this.claims, storage);
+    this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
+    this.#snapshots = new Snapshots({ database, changes, copies, local });
+    membership.neededPosition = () => changes.neededPosition;
+    membership.onConfirmed(() => changes.poll());
+    membership.onGone((gone) => {
+      this.#calls.abort(gone);
+      void this.adoption.run();
+    });
+    this.subscribe<Peer>(JOINED, (peer) => membership.add(peer));
+    fence.onClose(() => this.#disconnect());
+  }
+
+  get others(): readonly Peer[] {
+    return this.membership.members.filter(({ id }) => id !== this.id);
+  }
+
+  /** Announces this gateway, and takes over from those that are gone. Call it when it serves. */
+  async start(directory: SessionDirectory, gate: TenantGate): Promise<void> {
+    moveSessions(this, directory, gate);
+    this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
+    this.every(TIDY_MS, "removing old data of the cluster failed", () => this.#tidy());
+    await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
+    void this.adoption.start();
+  }
+
+  /** Calls a listener when this gateway must end its agents and exit: others may have its sessions. */
+  onFenced(listener: (reason: string, error?: unknown) => void): void {
+    this.fence.onClose(listener);
+  }
+
+  /** Runs a function at intervals until the gateway leaves. @param failure message for the log */
+  every(intervalMs: number, failure: string, run: () => Promise<unknown>): void {
+    let isRunning = false;
+    const tick = async () => {
+      if (isRunning) return;
+      isRunning = true;
+      await run().catch((error: unknown) => this.#warn(failure, error));
+      isRunning = false;
+    };
+    this.#timers.push(setInterval(tick, intervalMs).unref());
+  }
+
+  sync(): Promise<void> {
+    return this.changes.sync();
+  }
+
+  async publish(topic: string, data: unknown): Promise<void> {
+    await this.changes.append({ kind: "news", topic, data }).catch((error: unknown) => this.#warn("sending news failed", error));
+  }
+
+  subscribe<Data>(topic: string, listener: (data: Data, from: string) => void): void {
+    this.storage.copies.subscribe(topic, listener);
+  }
+
+  claim(claim: Claim): Promise<void> {
+    return this.claims.claim(claim);
+  }
+
+  release(key: string): Promise<void> {
+    return this.claims.release(key);
+  }
+
+  adopt(kind: string, resume: (claim: Claim) => Promise<void>): void {
+    this.adoption.add(kind, resume);
+  }
+
+  queue(name: string): Queue {
+    return new ClusterQueue(name, this, this.#locks);
+  }
+
+  async isGone(id: string): Promise<boolean> {
+    return (await this.database.query("SELECT FROM beats WHERE gateway::text = $1", [id])).length === 0;
+  }
+
+  onGone(listener: (id: string) => void): void {
+    this.membership.onGone(listener);
+  }
+
+  get isDraining(): boolean {
+    return this.#isDraining;
+  }
+
+  onDrain(finish: () => Promise<void>): void {
+    this.#finishers.push(finish);
+  }
+
+  /** Adopts nothing more, and waits for the functions of `onDrain`. */
+  async beginDrain(): Promise<void> {
+    this.#isDraining = true;
+    this.adoption.stop();
+    await Promise.all(this.#finishers.map((finish) => finish()));
+  }
+
+  serve<Request>(name: string, answer: (request: Request, closed: AbortSignal) => unknown): void {
+    this.#calls.serve(name, answer);
+  }
+
+  call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result> {
+    return this.#calls.call(peer, name, request, signal);
+  }
+
+  /** Removes the registry of a tenant and its local files on all gateways. Its later transactions fail. */
+  async dropTenant(tenantId: string): Promise<void> {
+    await this.changes.append({ kind: "drop", tenantId });
+  }
+
+  /** Stores a snapshot, and resolves when all changes so far are removed from the log. Waits for the slowest gateway. */
+  async compact(): Promise<void> {
+    // The last row is never removed.
+    await this.changes.append({ kind: "news", topic: "compact", data: null });
+    const position = await this.queue("snapshot").run("", async () => {
+      const { position } = this.changes;
+      await this.#snapshots.store();
+      return position;
+    });
+    while ((await this.#snapshots.trim()) < position) await sleep(COMPACT_MS);
+  }
+
+  /** Leaves the cluster. Other gateways take over what this one still owns. Call it when no agent is left, before storage is closed. */
+  async leave(): Promise<void> {
+    this.adoption.stop();
+    this.#isClosed = true;
+    this.changes.close();
+    await this.membership.leave();
+    this.#disconnect();
+    this.#parts.unlock();
+  }
+
+  #disconnect(): void {
+    this.#isClosed = true;
+    this.adoption.stop();
+    for (const timer of this.#timers) clearInterval(timer);
+    this.peerServer.close();
+    this.#calls.close();
+    this.database.close();
+  }
+
+  async #tidy(): Promise<void> {
+    await this.logs.removeUnused(performance.now() - UNUSED_COPY_MS);
+    // One gateway is enough, and it does no harm if two take themselves for the first.
+    if (this.membership.members[0]?.id !== this.id) return;
+    if ((await this.#snapshots.age()) >= SNAPSHOT_ROWS) await this.queue("snapshot").run("", () => this.#snapshots.store());
+    await this.#snapshots.trim();
+    await this.adoption.removeLapsed();
+    await this.database.query(FORGET_OLD);
+    const incoming = dirname(this.storage.layout.incoming);
+    for (const id of (await readdir(incoming).catch(nullIfMissing)) ?? []) if (await this.isGone(id)) await removeTree(join(incoming, id));
+  }
+
+  #warn(message: string, error: unknown): void {
+    if (!this.#isClosed) this.#parts.log.warn({ error }, message);
+  }
+}

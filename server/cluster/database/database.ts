@@ -1,0 +1,194 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import pg from "pg";
+import { StorageError } from "../../../log/storage-error.ts";
+
+/** A statement that is prepared once for each connection. */
+export interface Prepared {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Runs a statement, and returns its rows. Values of the type `bigint` are numbers. */
+export type Query = <Row>(sql: string | Prepared, params?: readonly unknown[]) => Promise<Row[]>;
+
+export interface DatabaseOptions {
+  readonly url: string;
+  /** Name of the connections in `pg_stat_activity`. */
+  readonly name: string;
+  readonly connections: number;
+  /** Called with the first failure of a statement that is repeated, and with null when PostgreSQL answers again. */
+  readonly onAway?: (error: unknown) => void;
+}
+
+/** Time after which an answer counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
+const ANSWER_MS = 5000;
+const LONGEST_ANSWER_MS = 600_000;
+const CONNECT_MS = 5000;
+/** Initial and maximum delay before a statement is repeated, in ms. */
+const FIRST_RETRY_MS = 20;
+const LAST_RETRY_MS = 500;
+/** Time after which PostgreSQL ends the transaction of a gateway that hangs, in ms. */
+const IDLE_TRANSACTION_MS = 30_000;
+
+/** Errors that pass: of the connection, of resources, of an operator's intervention, of a standby, and conflicts of transactions. */
+const PASSING = /^(08|53|57|58|25006|25P03|40|55P03)/;
+
+const TYPES = new pg.TypeOverrides();
+TYPES.setTypeParser(pg.types.builtins.INT8, Number);
+
+/** Whether a statement that failed may succeed later. It may also have taken effect. */
+export function isPassing(error: unknown): boolean {
+  return error instanceof pg.DatabaseError ? PASSING.test(error.code ?? "") : !(error instanceof StorageError);
+}
+
+/** Whether a statement has violated a unique constraint of this name. */
+export function violates(error: unknown, constraint: string): boolean {
+  return error instanceof pg.DatabaseError && error.code === "23505" && error.constraint === constraint;
+}
+
+/** Connections to PostgreSQL. */
+export class Database {
+  readonly #options: DatabaseOptions;
+  readonly #closing = new AbortController();
+  #pool: pg.Pool;
+  #isAway = false;
+
+  constructor(options: DatabaseOptions) {
+    this.#options = options;
+    this.#pool = this.#newPool();
+  }
+
+  /** Whether the last statement that is repeated has failed. */
+  get isAway(): boolean {
+    return this.#isAway;
+  }
+
+  /** Runs a statement, and repeats it for as long as PostgreSQL is away. It must have the same effect if it runs twice. */
+  readonly query: Query = (sql, params) => this.persist((query) => query(sql, params));
+
+  /** Runs a statement once. If it fails with an error that `isPassing`, it may have taken effect. */
+  async once<Row>(sql: string | Prepared, params: readonly unknown[] = [], answerMs = ANSWER_MS): Promise<Row[]> {
+    if (this.#closing.signal.aborted) throw closed();
+    const pool = this.#pool;
+    try {
+      return (await pool.query(configOf(sql, params, answerMs))).rows as Row[];
+    } catch (error) {
+      if (!(error instanceof pg.DatabaseError) || error.code === "25006") this.#replace(pool);
+      throw error;
+    }
+  }
+
+  /**
+   * Calls a function until it ends without an error that `isPassing`.
+   *
+   * @param withinMs time after which no further attempt begins
+   * @throws StorageError `away` if the time is over
+   */
+  async persist<T>(attempt: (query: Query, isRepeated: boolean) => Promise<T>, withinMs = Number.POSITIVE_INFINITY): Promise<T> {
+    const deadline = performance.now() + withinMs;
+    let answerMs = ANSWER_MS;
+    for (let failures = 0; ; failures++) {
+      const begun = performance.now();
+      try {
+        const result = await attempt((sql, params) => this.once(sql, params, answerMs), failures > 0);
+        this.#setAway(null);
+        return result;
+      } catch (error) {
+        if (this.#closing.signal.aborted) throw closed();
+        if (!isPassing(error)) throw error;
+        this.#setAway(error);
+      }
+      if (performance.now() > deadline) throw new StorageError("away", "PostgreSQL does not answer.");
+      if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, LONGEST_ANSWER_MS);
+      await sleep(Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS));
+    }
+  }
+
+  /** Runs a function in a transaction, once. @param mode for example `ISOLATION LEVEL REPEATABLE READ` */
+  async transaction<T>(run: (query: Query) => Promise<T>, { mode = "", answerMs = 12 * ANSWER_MS } = {}): Promise<T> {
+    if (this.#closing.signal.aborted) throw closed();
+    const client = await this.#pool.connect();
+    const query: Query = async (sql, params = []) => (await client.query(configOf(sql, params, answerMs))).rows;
+    try {
+      await query(`BEGIN ${mode}; SET LOCAL idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_MS}`);
+      const result = await run(query);
+      await query("COMMIT");
+      client.release();
+      return result;
+    } catch (error) {
+      // Closing the connection rolls back.
+      client.release(true);
+      throw error;
+    }
+  }
+
+  /** Calls a listener with the payload of each notification, and with null after each connection, because some may have been missed. */
+  listen(channel: string, listener: (payload: string | null) => void): void {
+    const { signal } = this.#closing;
+    const connect = async () => {
+      const client = new pg.Client(this.#connection);
+      const lost = Promise.withResolvers<unknown>();
+      client.on("error", lost.resolve).on("end", () => lost.resolve(null));
+      client.on("notification", ({ payload = "" }) => listener(payload));
+      signal.addEventListener("abort", lost.resolve);
+      try {
+        await client.connect();
+        await client.query(configOf(`LISTEN ${client.escapeIdentifier(channel)}`, [], ANSWER_MS));
+        listener(null);
+        await lost.promise;
+      } finally {
+        signal.removeEventListener("abort", lost.resolve);
+        client.connection.stream.destroy();
+      }
+    };
+    void (async () => {
+      while (!signal.aborted) {
+        // Other statements report that PostgreSQL is away.
+        await connect().catch(() => undefined);
+        await sleep(LAST_RETRY_MS, undefined, { ref: false });
+      }
+    })();
+  }
+
+  /** Closes the connections. Statements that are running are not repeated. */
+  close(): void {
+    if (this.#closing.signal.aborted) return;
+    this.#closing.abort();
+    void this.#pool.end();
+  }
+
+  get #connection(): pg.ClientConfig {
+    const { url, name } = this.#options;
+    return { connectionString: url, application_name: name, connectionTimeoutMillis: CONNECT_MS, keepAlive: true, types: TYPES };
+  }
+
+  #newPool(): pg.Pool {
+    const pool = new pg.Pool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000 });
+    // The pool drops a connection that has failed, and its statement is rejected.
+    pool.on("error", () => undefined);
+    pool.on("connect", (client) => client.on("error", () => undefined));
+    return pool;
+  }
+
+  /** Replaces all connections, because after a failover each would cost a timeout. */
+  #replace(pool: pg.Pool): void {
+    if (pool !== this.#pool || this.#closing.signal.aborted) return;
+    this.#pool = this.#newPool();
+    void pool.end();
+  }
+
+  #setAway(error: unknown): void {
+    if (this.#isAway === (error !== null)) return;
+    this.#isAway = error !== null;
+    this.#options.onAway?.(error);
+  }
+}
+
+function configOf(sql: string | Prepared, params: readonly unknown[], answerMs: number): pg.QueryConfig {
+  const config = { ...(typeof sql === "string" ? { text: sql } : sql), values: params as unknown[], query_timeout: answerMs };
+  return config;
+}
+
+function closed(): StorageError {
+  return new StorageError("away", "The gateway has left its cluster.");
+}

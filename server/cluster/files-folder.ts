@@ -1,0 +1,33 @@
+import { randomUUID } from "node:crypto";
+import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { StorageError } from "../../log/storage-error.ts";
+import { nullIfMissing } from "../workspace/workspace-path.ts";
+import type { Query } from "./database/database.ts";
+
+/** File in the shared folder with the ID of its cluster. */
+export const CLUSTER_FILE = "cluster-id";
+
+/**
+ * Checks that a folder is the one that the other gateways use. The first gateway marks it.
+ *
+ * @throws StorageError if it is not, for example because it is not mounted
+ */
+export async function checkFilesFolder(query: Query, folder: string): Promise<void> {
+  const [cluster] = await query<{ id: string; isUsed: boolean }>(
+    `SELECT id, snapshot > 0 OR EXISTS (SELECT FROM gateways) AS "isUsed" FROM cluster`,
+  );
+  const { id = "", isUsed = false } = cluster ?? {};
+  const path = join(folder, CLUSTER_FILE);
+  const marked = (await readFile(path, "utf8").catch(nullIfMissing))?.trim();
+  if (marked === id) return;
+  if (marked !== undefined) {
+    throw new StorageError("failed", "FILES_DIR belongs to another database. Check DATABASE_URL, or name another folder.");
+  }
+  if (isUsed) throw new StorageError("failed", "FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
+  await mkdir(folder, { recursive: true });
+  // Several gateways may do this at the same moment.
+  const unfinished = `${path}.${randomUUID()}`;
+  await writeFile(unfinished, `${id}\n`, { flush: true });
+  await rename(unfinished, path);
+}

@@ -1,0 +1,21 @@
+import type { DatabaseName } from "../storage/database-pool.ts";
+import type { JournalPosition } from "../storage/journal.ts";
+import type { Change, JournalScope, SqlValue, WriterCalls } from "../storage/requests.ts";
+
+/** The files of this gateway, without PostgreSQL. */
+export interface LocalCopy {
+  /** Calls a function of the writer thread. */
+  write<Name extends keyof WriterCalls>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]>;
+  /** Returns the end of the journal. */
+  position(): JournalPosition;
+  /** Adds an encoded batch to the journal. */
+  commit(batch: Buffer): Promise<void>;
+  applyJournal(scope: JournalScope): Promise<void>;
+  query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]>;
+  /** Closes a database in the reader thread. */
+  release(database: DatabaseName): Promise<void>;
+  /** Calls the listeners of `Storage.onChange`. */
+  changed(change: Change, isOwn: boolean): void;
+  /** Removes the registry of a tenant, and the databases beside it. */
+  dropTenant(tenantId: string): Promise<void>;
+}

@@ -1,0 +1,81 @@
+import type { DurableEvent } from "../../../generated/gateway/types.ts";
+import { SECTION, type SectionDraft } from "../../../log/journal-format.ts";
+import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import type { Origin } from "../../storage/journal-entry.ts";
+import { type KeptAnswer, storeJournaledAnswer } from "../../storage/kept-answer.ts";
+import { deletionOf, updateTotals } from "../../storage/registry-projection.ts";
+import type { Statement } from "../../storage/requests.ts";
+import { entriesOf, isRecorded } from "../../storage/session-entries.ts";
+import { addEvent, type CountedEvent, isCounted, type SessionTotals } from "../../storage/session-totals.ts";
+import { accountsOf } from "../../storage/turn-accounts.ts";
+import { eventTypeOf } from "../../wire/event-json.ts";
+
+/** State of a session when this gateway has become its owner. */
+export interface TallyStart {
+  readonly sessionId: string;
+  readonly agentType: string;
+  /** Number of events at the beginning of the log that are copies. */
+  readonly copiedSeq: number;
+  readonly totals: SessionTotals;
+  readonly queuedTurnIds: readonly string[];
+}
+
+/** Derives the changes of the registry from the sections of a session's log. */
+export class SessionTally {
+  readonly #start: TallyStart;
+  readonly #queued: Set<string>;
+  #totals: SessionTotals;
+
+  constructor(start: TallyStart) {
+    this.#start = start;
+    this.#totals = start.totals;
+    this.#queued = new Set(start.queuedTurnIds);
+  }
+
+  /** Returns the statements for the sections of a commit; none for what a running turn merely streams. */
+  add(drafts: readonly SectionDraft[]): Statement[] {
+    const { sessionId, agentType } = this.#start;
+    const recorded: DurableEvent[] = [];
+    const answers: Statement[] = [];
+    let deletion: Statement[] = [];
+    let lastEvent: string | undefined;
+    let isNotable = false;
+    for (const { kind, firstSeq, texts } of drafts) {
+      const [text = ""] = texts;
+      if (kind === SECTION.events) {
+        if (this.#addEvents(firstSeq, texts, recorded)) isNotable = true;
+        lastEvent = texts.at(-1);
+        continue;
+      }
+      isNotable = true;
+      if (kind === SECTION.turn) this.#queued.add((JSON.parse(text) as AcceptedTurn).turnId);
+      else if (kind === SECTION.answer) answers.push(storeJournaledAnswer(JSON.parse(text) as KeptAnswer));
+      else if (kind === SECTION.deleted) deletion = deletionOf(sessionId, JSON.parse(text) as Origin);
+    }
+    if (!isNotable && this.#totals.status === "running") return [];
+    if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };
+    const update = updateTotals({ ...this.#totals, sessionId, queuedTurns: this.#queued.size, epoch: null });
+    return [update, ...entriesOf(recorded, agentType), ...answers, ...recorded.flatMap(accountsOf), ...deletion];
+  }
+
+  /** Returns whether an event changes more than the length of the log. */
+  #addEvents(firstSeq: number, texts: readonly string[], recorded: DurableEvent[]): boolean {
+    let isNotable = false;
+    for (const text of texts) {
+      const type = eventTypeOf(text);
+      if (!isCounted(type) && !isRecorded(type)) continue;
+      isNotable = true;
+      const event = JSON.parse(text) as DurableEvent;
+      if (isCounted(type)) this.#count(event as CountedEvent);
+      if (isRecorded(type) && event.seq > this.#start.copiedSeq) recorded.push(event);
+    }
+    this.#totals = { ...this.#totals, lastSeq: firstSeq + texts.length - 1 };
+    return isNotable;
+  }
+
+  #count(event: CountedEvent): void {
+    this.#totals = addEvent(this.#totals, event);
+    if (event.type === "queue.updated") this.#queued.delete(event.withdrawn ?? "");
+    else if (event.type.startsWith("turn_") && "turnId" in event) this.#queued.delete(event.turnId ?? "");
+  }
+}

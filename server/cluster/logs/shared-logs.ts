@@ -1,0 +1,209 @@
+import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../log/journal-format.ts";
+import { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { ChangeLog } from "../changes/change-log.ts";
+import type { Copies } from "../changes/copies.ts";
+import type { Entry } from "../changes/entries.ts";
+import type { Database } from "../database/database.ts";
+import type { Fence } from "../fence.ts";
+import type { LocalCopy } from "../local-copy.ts";
+import { joinPayloads, type NumberedSection, readLog, type Tick, writeTick } from "./log-table.ts";
+import type { SessionTally } from "./session-tally.ts";
+
+export interface SharedLogsOptions {
+  readonly id: string;
+  readonly database: Database;
+  readonly fence: Fence;
+  readonly changes: ChangeLog;
+  readonly copies: Pick<Copies, "subscribe">;
+  readonly local: LocalCopy;
+  readonly log: Logger;
+}
+
+/** This gateway's copy of a log. */
+interface Copy {
+  readonly tenantId: string;
+  readonly isSession: boolean;
+  /** Number of its last section. */
+  number: number;
+  /** Whether this gateway writes the log. */
+  isOpen: boolean;
+  /** Null for a room, and for a log that is not open. */
+  tally: SessionTally | null;
+  /** Time of the last refresh or close, on the clock of `performance.now()`. */
+  usedAt: number;
+}
+
+/** Topic of the news that a session was deleted. */
+const DELETED = "session deleted";
+
+/** Stores the logs of sessions and rooms in PostgreSQL, and keeps local copies of those that this gateway uses. */
+export class SharedLogs {
+  readonly #options: SharedLogsOptions;
+  readonly #copies = new Map<string, Copy>();
+  readonly #queue = new SerialQueue();
+
+  constructor(options: SharedLogsOptions) {
+    this.#options = options;
+    options.copies.subscribe(DELETED, (sessionId: string) => {
+      this.#removeCopy(sessionId).catch((error: unknown) =>
+        options.log.warn({ sessionId, error }, "removing the copy of a session failed"),
+      );
+    });
+  }
+
+  /** Brings the copy of a log up to date, and accepts commits for it. The caller must own the log, and have synced. */
+  open(logId: string, tenantId: string, { isSession = false, isNew = false } = {}): Promise<void> {
+    return this.#queue.run(logId, async () => {
+      const copy = this.#copies.get(logId) ?? newCopy(tenantId, isSession);
+      this.#copies.set(logId, copy);
+      if (copy.isOpen) return;
+      if (!isNew) for await (const page of this.#read(logId, copy.number)) await this.#add(copy, page);
+      copy.isOpen = true;
+    });
+  }
+
+  /** Derives changes of the registry from the further commits of a session that is open. */
+  tally(sessionId: string, tally: SessionTally): void {
+    const copy = this.#copies.get(sessionId);
+    if (copy?.isOpen) copy.tally = tally;
+  }
+
+  /** Accepts no more commits for a log. Call it after its last commit, and before its claim is released. */
+  close(logId: string): void {
+    const copy = this.#copies.get(logId);
+    if (copy !== undefined) Object.assign(copy, { isOpen: false, tally: null, usedAt: performance.now() });
+  }
+
+  /** Brings the copy of a session's log up to date, if another gateway may have written it. */
+  refresh(sessionId: string): Promise<void> | undefined {
+    if (this.#copies.get(sessionId)?.isOpen) return undefined;
+    return this.#queue.run(sessionId, async () => {
+      let copy = this.#copies.get(sessionId);
+      if (copy?.isOpen) return;
+      if (copy !== undefined) copy.usedAt = performance.now();
+      for await (const page of this.#read(sessionId, copy?.number ?? 0)) {
+        copy ??= await this.#beginCopy(sessionId, page[0]?.tenantId ?? "");
+        if (copy === undefined) return;
+        await this.#add(copy, page);
+      }
+    });
+  }
+
+  /** Stores a commit of the event log, and adds it to the local journal. See `SharedStorage.commit`. */
+  async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
+    const { changes, local, fence } = this.#options;
+    try {
+      const tick = this.#tickOf(drafts, bytes, payloads);
+      await changes.appendWith(this.#entriesOf(drafts), (query, ...change) => writeTick(query, tick, ...change));
+      await local.commit(bytes);
+      for (const sessionId of tick.removed) {
+        this.#copies.delete(sessionId);
+        // Moves its files to the trash before its claim is released.
+        await local.applyJournal({ sessionId });
+      }
+    } catch (error) {
+      // The events may be stored, so they must neither be reported as failed nor be repeated. The next owner finds out.
+      fence.close("events could not be stored", error);
+      await new Promise(() => undefined);
+    }
+  }
+
+  /** Stores sections of logs that no gateway has open, such as imported ones. Sections that are stored already stay. */
+  async write(sections: readonly NumberedSection[]): Promise<void> {
+    const tick = { gateway: this.#options.id, ...joinPayloads(sections), removed: [] };
+    await this.#options.changes.appendWith([], (query, serial) => writeTick(query, tick, serial, null, true));
+  }
+
+  /** Removes logs from PostgreSQL that no gateway has open. */
+  async remove(logIds: readonly string[]): Promise<void> {
+    const tick = { gateway: this.#options.id, ...joinPayloads([]), removed: logIds };
+    await this.#options.changes.appendWith([], (query, serial) => writeTick(query, tick, serial, null, true));
+    for (const logId of logIds) if (this.#copies.get(logId)?.isSession === false) this.#copies.delete(logId);
+  }
+
+  /** Removes the files of a session that the registry no longer has, also those in the shared folder. */
+  async removeFiles(tenantId: string, sessionId: string): Promise<void> {
+    const { local } = this.#options;
+    await local.release({ kind: "session", sessionId });
+    await local.commit(encodeSections([{ kind: SECTION.deleted, tenantId, logId: sessionId, firstSeq: 0, payload: Buffer.alloc(0) }]));
+    await local.applyJournal({ sessionId });
+  }
+
+  /** Removes the local copies of a tenant's logs. */
+  async removeCopiesOf(tenantId: string): Promise<void> {
+    for (const [logId, copy] of this.#copies) {
+      if (copy.tenantId !== tenantId) continue;
+      this.#copies.delete(logId);
+      if (copy.isSession) await this.#removeDatabase(logId);
+    }
+  }
+
+  /** Removes the local copies of sessions that were last used before a time, on the clock of `performance.now()`. */
+  async removeUnused(since: number): Promise<void> {
+    for (const [logId, copy] of this.#copies) {
+      const isUnused = () => copy.isSession && !copy.isOpen && copy.usedAt < since;
+      if (isUnused()) await this.#removeCopy(logId, isUnused);
+    }
+  }
+
+  #removeCopy(sessionId: string, isWanted = () => true): Promise<void> {
+    return this.#queue.run(sessionId, async () => {
+      if (isWanted() && this.#copies.delete(sessionId)) await this.#removeDatabase(sessionId);
+    });
+  }
+
+  async #removeDatabase(sessionId: string): Promise<void> {
+    const { local } = this.#options;
+    await local.release({ kind: "session", sessionId });
+    await local.write("removeCopy", { position: local.position(), sessionId });
+  }
+
+  /** Returns undefined if the registry does not have the session: its events would be dropped. */
+  async #beginCopy(sessionId: string, tenantId: string): Promise<Copy | undefined> {
+    const { changes, local } = this.#options;
+    await changes.sync();
+    const rows = await local.query({ kind: "registry", tenantId }, "SELECT 1 FROM sessions WHERE id = ?", [sessionId]);
+    if (rows.length > 0) this.#copies.set(sessionId, newCopy(tenantId, true));
+    return this.#copies.get(sessionId);
+  }
+
+  #read(logId: string, afterNumber: number): AsyncGenerator<NumberedSection[]> {
+    return readLog(this.#options.database.query, logId, afterNumber);
+  }
+
+  async #add(copy: Copy, page: readonly NumberedSection[]): Promise<void> {
+    await this.#options.local.commit(encodeSections(page));
+    copy.number = page.at(-1)?.number ?? copy.number;
+  }
+
+  #tickOf(drafts: readonly SectionDraft[], bytes: Buffer, payloads: readonly Buffer[]): Tick {
+    const removed = drafts.flatMap(({ kind, logId }) => (kind === SECTION.deleted ? logId : []));
+    const sections: NumberedSection[] = [];
+    for (const [index, { kind, tenantId, logId, firstSeq }] of drafts.entries()) {
+      const copy = this.#copies.get(logId);
+      if (!copy?.isOpen) throw new Error(`The log ${logId} is not open on this gateway.`);
+      // The registry has the answers.
+      if (kind === SECTION.answer || removed.includes(logId)) continue;
+      const section: Section = { kind, tenantId, logId, firstSeq, payload: payloads[index] as Buffer };
+      sections.push({ ...section, number: ++copy.number });
+    }
+    return { gateway: this.#options.id, bytes, sections, removed };
+  }
+
+  #entriesOf(drafts: readonly SectionDraft[]): Entry[] {
+    const entries: Entry[] = [];
+    const deletions: Entry[] = [];
+    for (const [logId, ofLog] of Map.groupBy(drafts, (draft) => draft.logId)) {
+      const { tenantId, tally } = this.#copies.get(logId) as Copy;
+      const statements = tally?.add(ofLog) ?? [];
+      if (statements.length > 0) entries.push({ kind: "change", change: { database: { kind: "registry", tenantId }, statements } });
+      if (ofLog.some(({ kind }) => kind === SECTION.deleted)) deletions.push({ kind: "news", topic: DELETED, data: logId });
+    }
+    return [...entries, ...deletions];
+  }
+}
+
+function newCopy(tenantId: string, isSession: boolean): Copy {
+  return { tenantId, isSession, number: 0, isOpen: false, tally: null, usedAt: performance.now() };
+}

@@ -1,0 +1,204 @@
+import type { Peer } from "../../foundation/gateways.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { Database } from "../database/database.ts";
+import type { Fence } from "../fence.ts";
+import { BEAT, DECLARE_GONE, DISCONNECT, JOIN } from "./statements.ts";
+import { answered, answerTime, type Beat, beatInterval, startWatch, worksUntil } from "./watch.ts";
+
+/** A gateway that is not gone. */
+export interface Member extends Peer {
+  readonly draining: boolean;
+}
+
+export interface MembershipOptions {
+  readonly self: Peer;
+  readonly version: string;
+  readonly databaseUrl: string;
+  readonly takeoverMs: number;
+  readonly fence: Fence;
+  readonly log: Logger;
+}
+
+/** Returns the name of a gateway's connections to PostgreSQL. */
+export function connectionName(id: string): string {
+  return `diminuendo ${id}`;
+}
+
+/** Sends the beats of this gateway, knows the others, and declares those gone that are silent. */
+export class Membership {
+  /** Returns the number of the first row of `changes` that this gateway still needs. */
+  neededPosition: () => number = () => 0;
+  readonly #options: MembershipOptions;
+  /** Connections of its own, so that no other statement delays a beat. */
+  readonly #database: Database;
+  readonly #listeners = {
+    confirmed: [] as ((sentAt: number) => void)[],
+    change: [] as (() => void)[],
+    gone: [] as ((id: string) => void)[],
+  };
+  #isAccusing = false;
+  /** Gateways that have announced themselves and were not in an answer yet, with the time of their announcement. */
+  readonly #announced = new Map<Member, number>();
+  #members: readonly Member[];
+  #watch = startWatch(performance.now());
+  #confirmedAt = Number.NEGATIVE_INFINITY;
+  #timer: NodeJS.Timeout | undefined;
+  #beating: Promise<void> | null = null;
+  #isStopped = false;
+  #hasFailed = false;
+
+  constructor(options: MembershipOptions) {
+    this.#options = options;
+    this.#database = new Database({ url: options.databaseUrl, name: connectionName(options.self.id), connections: 3 });
+    this.#members = [{ ...options.self, draining: false }];
+    options.fence.onClose(() => this.#stop());
+  }
+
+  /** The gateways that are not known to be gone, including this one. */
+  get members(): readonly Member[] {
+    return this.#members;
+  }
+
+  /** Time until which the agents of this gateway may work, on the clock of `performance.now()`. */
+  get worksUntil(): number {
+    return worksUntil(this.#confirmedAt, this.#options.takeoverMs);
+  }
+
+  /** Calls a listener whenever a beat was stored, with the time at which it was sent, on the clock of `performance.now()`. */
+  onConfirmed(listener: (sentAt: number) => void): void {
+    this.#listeners.confirmed.push(listener);
+  }
+
+  /** Calls a listener when `members` has changed. */
+  onChange(listener: () => void): void {
+    this.#listeners.change.push(listener);
+  }
+
+  onGone(listener: (id: string) => void): void {
+    this.#listeners.gone.push(listener);
+  }
+
+  /** Registers this gateway, and begins to beat. */
+  async join(): Promise<void> {
+    const { self, version, takeoverMs } = this.#options;
+    await this.#database.query(JOIN, [self.id, self.address, version, takeoverMs]);
+    await this.refresh();
+  }
+
+  /** Adds a gateway that has joined, before the next beat shows it. */
+  add(peer: Peer): void {
+    if (this.#members.some(({ id }) => id === peer.id)) return;
+    const member = { ...peer, draining: false };
+    this.#announced.set(member, performance.now());
+    this.#setMembers([...this.#members, member]);
+  }
+
+  /** Beats now. Resolves when `members` is current, or the beat has failed. */
+  async refresh(): Promise<void> {
+    await this.#beating;
+    await this.#beatOnce();
+  }
+
+  /** Declares the gateway gone that has used this data folder on this host before. Call it only if its process has ended. */
+  async succeed(formerId: string): Promise<void> {
+    const { self } = this.#options;
+    if (!this.#members.some(({ id, address }) => id === formerId && isSameHost(address, self.address))) return;
+    await this.#database.query(DECLARE_GONE, [formerId, null, self.id]);
+    await this.refresh();
+  }
+
+  /** Declares this gateway gone, so that others need not wait. If PostgreSQL is away, they find out by themselves. */
+  async leave(): Promise<void> {
+    const { self, log } = this.#options;
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    await this.#database
+      .once(DECLARE_GONE, [self.id, null, null])
+      .catch((error: unknown) => log.warn({ error }, "leaving the cluster failed"));
+    this.#stop();
+  }
+
+  #stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+    this.#database.close();
+  }
+
+  #beatOnce(): Promise<void> {
+    if (this.#isStopped) return Promise.resolve();
+    this.#beating ??= this.#beat().finally(() => {
+      this.#beating = null;
+      clearTimeout(this.#timer);
+      if (!this.#isStopped) this.#timer = setTimeout(() => void this.#beatOnce(), beatInterval(this.#options.takeoverMs));
+    });
+    return this.#beating;
+  }
+
+  async #beat(): Promise<void> {
+    const { self, takeoverMs, fence, log } = this.#options;
+    const sentAt = performance.now();
+    let rows: (Member & Beat)[];
+    try {
+      rows = await this.#database.once(BEAT, [self.id, this.neededPosition()], answerTime(takeoverMs));
+    } catch (error) {
+      if (!this.#hasFailed && !this.#isStopped) log.warn({ error }, "storing a beat failed");
+      this.#hasFailed = true;
+      return;
+    }
+    if (this.#isStopped) return;
+    if (rows.length === 0) return fence.close();
+    this.#hasFailed = false;
+    this.#confirmedAt = sentAt;
+    for (const listener of this.#listeners.confirmed) listener(sentAt);
+    const beats = rows.filter(({ id }) => id !== self.id);
+    const { watch, accused, gone } = answered(this.#watch, { sentAt, receivedAt: performance.now(), beats });
+    this.#watch = watch;
+    const vanished = this.#settleAnnounced(sentAt);
+    const members = rows.map(({ id, address, draining }) => ({ id, address, draining }));
+    this.#setMembers([...members, ...this.#announced.keys()]);
+    for (const id of [...gone, ...vanished]) for (const listener of this.#listeners.gone) listener(id);
+    for (const beat of accused) void this.#accuse(beat);
+  }
+
+  /** Forgets the announcements that an answer has overtaken. Returns the gateways that were gone before any answer showed them. */
+  #settleAnnounced(sentAt: number): string[] {
+    const vanished: string[] = [];
+    for (const [member, at] of this.#announced) {
+      const isSeen = this.#watch.seen.has(member.id);
+      if (isSeen || at < sentAt) this.#announced.delete(member);
+      if (!isSeen && at < sentAt) vanished.push(member.id);
+    }
+    return vanished;
+  }
+
+  #setMembers(members: Member[]): void {
+    const sorted = members.sort((left, right) => (left.id < right.id ? -1 : 1));
+    const isSame = (member: Member, index: number) => member.id === sorted[index]?.id && member.draining === sorted[index].draining;
+    if (sorted.length === this.#members.length && this.#members.every(isSame)) return;
+    this.#members = sorted;
+    for (const listener of this.#listeners.change) listener();
+  }
+
+  /** A failure is repeated after the next beat. */
+  async #accuse({ id, count }: Beat): Promise<void> {
+    const { self, log } = this.#options;
+    // One at a time, so that a connection is left for the beats.
+    if (this.#isAccusing) return;
+    this.#isAccusing = true;
+    try {
+      await this.#database.once(DISCONNECT, [connectionName(id)]);
+      const declared = await this.#database.once(DECLARE_GONE, [id, count, self.id]);
+      if (declared.length > 0) log.warn({ gateway: id }, "declared a silent gateway gone");
+    } catch (error) {
+      if (!this.#isStopped) log.warn({ gateway: id, error }, "declaring a silent gateway gone failed");
+      return;
+    } finally {
+      this.#isAccusing = false;
+    }
+    await this.refresh();
+  }
+}
+
+function isSameHost(left: string, right: string): boolean {
+  return new URL(left).hostname === new URL(right).hostname;
+}

@@ -1,0 +1,32 @@
+import type { Prepared } from "../database/database.ts";
+
+/** Parameters: ID, address, version, takeover time. */
+export const JOIN = `
+  WITH joined AS (INSERT INTO gateways (id, address, version, takeover_ms) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING RETURNING id)
+  INSERT INTO beats (gateway) SELECT id FROM joined`;
+
+/** Stores a beat. Returns all gateways that are not gone; none if this one is. Parameters: ID, position in the table `changes`. */
+export const BEAT: Prepared = {
+  name: "beat",
+  text: `
+    WITH beat AS (UPDATE beats SET count = count + 1, at = now(), position = greatest(position, $2) WHERE gateway = $1 RETURNING 1)
+    SELECT id, address, draining, count, takeover_ms AS "takeoverMs" FROM beat, beats JOIN gateways ON id = gateway`,
+};
+
+/**
+ * Declares a gateway gone. Waits for its appends; none follows. Parameters: its ID, its last beat or null for any, ID of the accuser or
+ * null.
+ */
+export const DECLARE_GONE = `
+  WITH silent AS (DELETE FROM beats WHERE gateway = $1 AND count = coalesce($2, count) RETURNING gateway)
+  UPDATE gateways SET gone = true, gone_at = now(), gone_by = $3 FROM silent WHERE id = gateway RETURNING id`;
+
+/** Ends the statements of a gateway that hangs in the middle of one, and so blocks its fence. Parameter: name of its connections. */
+export const DISCONNECT = `
+  SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+  WHERE application_name = $1 AND usename = current_user AND wait_event = 'ClientRead' AND xact_start IS NOT NULL`;
+
+/** Removes what operators no longer need to see. */
+export const FORGET_OLD = `
+  WITH forgotten AS (DELETE FROM takeovers WHERE at < now() - interval '7 days')
+  DELETE FROM gateways WHERE gone_at < now() - interval '7 days' AND NOT EXISTS (SELECT FROM claims WHERE owner = id)`;

@@ -1,0 +1,75 @@
+/*
+ * Decides when a gateway declares another one gone, and until when its own agents may work. Pure: times are milliseconds on the
+ * monotonic clock of one gateway, and are never compared with those of another.
+ *
+ * A gateway holds its agents two thirds of its takeover time after it has sent its last stored beat. Another gateway sees that beat only
+ * after it was sent, waits for the whole takeover time, and names the beat in its accusation, which fails if there is a newer one. So
+ * the agents are held first unless one clock runs half as fast again as the other.
+ */
+
+/** The last beat of a gateway. */
+export interface Beat {
+  readonly id: string;
+  readonly count: number;
+  readonly takeoverMs: number;
+}
+
+/** Knowledge of a gateway about the beats of the others. */
+export interface Watch {
+  /** Time of the last answer of the database. */
+  readonly answeredAt: number;
+  /** By gateway: its last beat, and the time since which no newer one was seen. */
+  readonly seen: ReadonlyMap<string, { readonly count: number; readonly since: number }>;
+}
+
+/** The answer to a beat of this gateway. */
+export interface Answer {
+  readonly sentAt: number;
+  readonly receivedAt: number;
+  /** Of all other gateways that are not gone. */
+  readonly beats: readonly Beat[];
+}
+
+export interface WatchStep {
+  readonly watch: Watch;
+  /** Gateways to declare gone, unless they have a newer beat by then. */
+  readonly accused: readonly Beat[];
+  /** Gateways that have become gone since the last answer. */
+  readonly gone: readonly string[];
+}
+
+const LONGEST_INTERVAL_MS = 500;
+
+/** Returns the time between two beats. */
+export function beatInterval(takeoverMs: number): number {
+  return Math.min(takeoverMs / 12, LONGEST_INTERVAL_MS);
+}
+
+/** Returns the time until which agents may work. @param sentAt time at which the last stored beat was sent */
+export function worksUntil(sentAt: number, takeoverMs: number): number {
+  return sentAt + (takeoverMs * 2) / 3;
+}
+
+/** Returns the time after which the answer to a beat counts as lost. */
+export function answerTime(takeoverMs: number): number {
+  return takeoverMs / 3;
+}
+
+export function startWatch(now: number): Watch {
+  return { answeredAt: now, seen: new Map() };
+}
+
+/** Returns the knowledge after an answer, and what follows from it. */
+export function answered(watch: Watch, { sentAt, receivedAt, beats }: Answer): WatchStep {
+  const seen = new Map<string, { count: number; since: number }>();
+  const accused: Beat[] = [];
+  for (const beat of beats) {
+    const known = watch.seen.get(beat.id);
+    // After a failover of the database, nobody has beaten. Time counts only while this gateway could beat itself.
+    const isSteady = receivedAt - watch.answeredAt <= answerTime(beat.takeoverMs);
+    const since = isSteady && known?.count === beat.count ? known.since : receivedAt;
+    seen.set(beat.id, { count: beat.count, since });
+    if (sentAt - since >= beat.takeoverMs) accused.push(beat);
+  }
+  return { watch: { answeredAt: receivedAt, seen }, accused, gone: [...watch.seen.keys()].filter((id) => !seen.has(id)) };
+}

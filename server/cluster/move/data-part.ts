@@ -1,0 +1,21 @@
+import type { Query } from "../database/database.ts";
+
+/** Both sides of a move. No gateway runs on either. */
+export interface MoveContext {
+  /** Data folder of a gateway without `DATABASE_URL`. An import leaves its data as it is; for an export it is new. */
+  readonly dataDir: string;
+  /** The shared folder of the cluster. */
+  readonly filesDir: string;
+  /** Runs a statement in the transaction of the move. */
+  readonly query: Query;
+  /** IDs of all tenants. */
+  readonly tenantIds: readonly string[];
+  /** Prints a line for the operator. */
+  readonly report: (line: string) => void;
+}
+
+/** Data that `diminuendo cluster import` moves into an empty cluster, and `export` back. */
+export interface DataPart {
+  import(context: MoveContext): Promise<void>;
+  export(context: MoveContext): Promise<void>;
+}

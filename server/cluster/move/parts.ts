@@ -1,0 +1,6 @@
+import type { DataPart } from "./data-part.ts";
+
+/** Parts that are moved after the platform, the registries, the sessions and the files, in this order. */
+export const DATA_PARTS: readonly DataPart[] = [
+  // One line for each part.
+];

@@ -1,0 +1,109 @@
+import { once } from "node:events";
+import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
+import { json } from "node:stream/consumers";
+import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import { Elsewhere, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { GatewayError, type GatewayErrorData } from "../../request/gateway-error.ts";
+import { toGatewayError } from "../../request/report-error.ts";
+import { CALLS, type PeerServer } from "./peer-server.ts";
+
+export interface PeerCallsOptions {
+  readonly id: string;
+  readonly server: PeerServer;
+  readonly sync: () => Promise<void>;
+  readonly log: Logger;
+}
+
+/** Body of the answer to a call. */
+type Outcome =
+  | { result: unknown }
+  | { elsewhere: { key: string; owner: Peer } }
+  | { error: { code: ErrorCode; message: string; data: GatewayErrorData } };
+
+type Answer = (request: never, closed: AbortSignal) => unknown;
+
+/** Header with the ID of the gateway that a call is meant for. Its successor may have the same address. */
+const TO_HEADER = "diminuendo-peer-to";
+/** Time for which a connection is kept unused, in ms. */
+const IDLE_MS = 30_000;
+
+/** Calls functions of other gateways, and answers their calls. */
+export class PeerCalls {
+  readonly #options: PeerCallsOptions;
+  readonly #answers = new Map<string, Answer>();
+  readonly #agent = new Agent({ keepAlive: true, timeout: IDLE_MS });
+  /** Running calls, with the gateway that each is waiting for. */
+  readonly #running = new Map<AbortController, string>();
+
+  constructor(options: PeerCallsOptions) {
+    this.#options = options;
+    options.server.calls((request, response) => void this.#answer(request, response));
+  }
+
+  /** See `Gateways.serve`. */
+  serve(name: string, answer: Answer): void {
+    this.#answers.set(name, answer);
+  }
+
+  /** See `Gateways.call`. Waits until the other gateway answers or is gone. */
+  async call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result> {
+    const gone = new AbortController();
+    this.#running.set(gone, peer.id);
+    let outcome: Outcome;
+    try {
+      outcome = await this.#send(peer, name, request, signal ? AbortSignal.any([signal, gone.signal]) : gone.signal);
+    } catch (cause) {
+      signal?.throwIfAborted();
+      throw new Unreachable(`The gateway ${peer.id} did not answer the call "${name}".`, { cause });
+    } finally {
+      this.#running.delete(gone);
+    }
+    if ("elsewhere" in outcome) throw new Elsewhere(outcome.elsewhere.key, outcome.elsewhere.owner);
+    if ("error" in outcome) throw new GatewayError(outcome.error.code, outcome.error.message, outcome.error.data);
+    return outcome.result as Result;
+  }
+
+  /** Rejects the calls that wait for a gateway. */
+  abort(id: string): void {
+    for (const [call, peerId] of this.#running) if (peerId === id) call.abort();
+  }
+
+  close(): void {
+    this.#agent.destroy();
+  }
+
+  async #send(peer: Peer, name: string, request: unknown, signal: AbortSignal): Promise<Outcome> {
+    const headers = { ...this.#options.server.headers, [TO_HEADER]: peer.id };
+    const sent = send(`${peer.address}${CALLS}${encodeURIComponent(name)}`, { method: "POST", headers, agent: this.#agent, signal });
+    // After the response has begun, its stream reports the error.
+    sent.on("error", () => undefined);
+    const [response] = (await once(sent.end(JSON.stringify({ request })), "response")) as [IncomingMessage];
+    if (response.statusCode === 200) return (await json(response)) as Outcome;
+    response.resume();
+    throw new Error(response.statusCode === 401 ? "It has another PEER_KEY." : `It answered with status ${response.statusCode}.`);
+  }
+
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { id, sync, log } = this.#options;
+    const closed = new AbortController();
+    response.once("close", () => closed.abort());
+    let body: string;
+    try {
+      const answer = this.#answers.get(decodeURIComponent(request.url?.slice(CALLS.length) ?? ""));
+      if (answer === undefined || request.headers[TO_HEADER] !== id) return void response.writeHead(503, { connection: "close" }).end();
+      const [sent] = await Promise.all([json(request), sync()]);
+      body = JSON.stringify({ result: await answer((sent as { request: never }).request, closed.signal) });
+    } catch (error) {
+      if (closed.signal.aborted) return;
+      body = JSON.stringify(outcomeOf(error, log));
+    }
+    response.writeHead(200, { "content-type": "application/json" }).end(body);
+  }
+}
+
+function outcomeOf(error: unknown, log: Logger): Outcome {
+  if (error instanceof Elsewhere) return { elsewhere: { key: error.key, owner: error.owner } };
+  const { code, message, data } = toGatewayError(error, () => log);
+  return { error: { code, message, data } };
+}

@@ -1,0 +1,110 @@
+import { createHash, timingSafeEqual } from "node:crypto";
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo, Socket } from "node:net";
+import { networkInterfaces } from "node:os";
+import type { Duplex } from "node:stream";
+import type { ClusterConfig } from "../../config/cluster.ts";
+
+/** Header with `PEER_KEY`. */
+export const KEY_HEADER = "diminuendo-peer-key";
+/** Beginning of the paths of calls. */
+export const CALLS = "/peer/calls/";
+
+/** Receives the requests of other gateways, after their key was checked. */
+export interface PeerHandlers {
+  request(request: IncomingMessage, response: ServerResponse): void;
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
+}
+
+/** Longer than other gateways keep a connection unused, so that it is never closed under a new request. */
+const KEEP_ALIVE_MS = 65_000;
+
+/** The port for other gateways. Answers 401 without the key, and 503 until it has handlers. */
+export class PeerServer {
+  /** URL at which other gateways reach it. */
+  readonly address: string;
+  /** Headers that authenticate this gateway to others. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly #server: Server;
+  readonly #key: Buffer;
+  readonly #sockets = new Set<Socket>();
+  #calls: PeerHandlers["request"] | null = null;
+  #relay: PeerHandlers | null = null;
+
+  private constructor(server: Server, { peerKey, peerUrl }: ClusterConfig) {
+    this.#server = server;
+    this.#key = digest(peerKey);
+    this.headers = { [KEY_HEADER]: peerKey };
+    this.address = peerUrl ?? urlOf(server.address() as AddressInfo);
+    server.on("connection", (socket) => {
+      this.#sockets.add(socket);
+      socket.once("close", () => this.#sockets.delete(socket));
+    });
+    server.on("request", (request, response) => this.#request(request, response));
+    server.on("upgrade", (request, socket, head) => this.#upgrade(request, socket, head));
+  }
+
+  static async open(config: ClusterConfig): Promise<PeerServer> {
+    // The gateway that the client is connected to limits the time of a request.
+    const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS, requestTimeout: 0, maxHeaderSize: 64 * 1024 });
+    await once(server.listen(config.peerPort, config.peerHost), "listening");
+    return new PeerServer(server, config);
+  }
+
+  /** Passes the requests under `CALLS` to a handler. */
+  calls(handler: PeerHandlers["request"]): void {
+    this.#calls = handler;
+  }
+
+  /** Passes all other requests to handlers. */
+  relay(handlers: PeerHandlers): void {
+    this.#relay = handlers;
+  }
+
+  /** Closes the port and all connections. */
+  close(): void {
+    this.#server.close();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  #request(request: IncomingMessage, response: ServerResponse): void {
+    const isCall = request.url?.startsWith(CALLS) ?? false;
+    if (!this.#hasKey(request)) response.writeHead(401, { connection: "close" }).end();
+    else if (isCall && this.#calls !== null) this.#calls(request, response);
+    else if (!isCall && this.#relay !== null) this.#relay.request(request, response);
+    else response.writeHead(503, { connection: "close" }).end();
+  }
+
+  #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    const hasKey = this.#hasKey(request);
+    if (hasKey && this.#relay !== null) {
+      this.#relay.upgrade(request, socket, head);
+      return;
+    }
+    socket.on("error", () => socket.destroy());
+    socket.end(`HTTP/1.1 ${hasKey ? "503 Service Unavailable" : "401 Unauthorized"}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
+  }
+
+  /** Checks the key, and removes it from the request. */
+  #hasKey({ headers }: IncomingMessage): boolean {
+    const key = String(headers[KEY_HEADER] ?? "");
+    delete headers[KEY_HEADER];
+    return timingSafeEqual(digest(key), this.#key);
+  }
+}
+
+function digest(key: string): Buffer {
+  return createHash("sha256").update(key).digest();
+}
+
+function urlOf({ address, port }: AddressInfo): string {
+  const host = address === "0.0.0.0" || address === "::" ? ownAddress() : address;
+  return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
+}
+
+/** Returns the first IPv4 address of this machine that others can reach. */
+function ownAddress(): string {
+  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+  return all.find(({ family, internal }) => family === "IPv4" && !internal)?.address ?? "127.0.0.1";
+}

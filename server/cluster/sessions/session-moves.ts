@@ -1,0 +1,28 @@
+import type { Claim } from "../../foundation/gateways.ts";
+import type { TenantGate } from "../../platform/tenant-gate.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { Cluster } from "../cluster.ts";
+import { SESSION, sessionOf } from "./session-ownership.ts";
+
+/** Time at rest after which a session is released, and interval of the check, in ms. */
+const REST_MS = 60_000;
+const CHECK_MS = 10_000;
+
+/** Continues the sessions of gateways that are gone, and releases those of this one that rest. */
+export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): void {
+  cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseResting(REST_MS));
+  cluster.adopt(SESSION, async (claim: Claim) => {
+    const sessionId = sessionOf(claim);
+    await cluster.sync();
+    // A tenant that is resumed continues its sessions.
+    if (!gate.isActive(claim.tenantId)) return cluster.release(claim.key);
+    try {
+      await directory.find(claim.tenantId, sessionId);
+    } catch (error) {
+      if (!(error instanceof GatewayError && error.code === "SESSION_NOT_FOUND")) throw error;
+      // Its owner has ended while it created or deleted the session.
+      await cluster.logs.removeFiles(claim.tenantId, sessionId);
+    }
+  });
+}

@@ -1,0 +1,75 @@
+import type { Claim } from "../../foundation/gateways.ts";
+import type { SessionOwners } from "../../sessions/session-owners.ts";
+import type { SessionRow } from "../../sessions/session-record.ts";
+import type { HydratedSession } from "../../storage/log-applier.ts";
+import { EMPTY_TOTALS } from "../../storage/session-totals.ts";
+import type { Claims } from "../claims/claims.ts";
+import { SessionTally } from "../logs/session-tally.ts";
+import type { SharedStorage } from "../shared-storage.ts";
+
+/** Kind of the claims of sessions. */
+export const SESSION = "session";
+
+export function sessionKey(sessionId: string): string {
+  return `${SESSION}/${sessionId}`;
+}
+
+export function sessionOf({ key }: Pick<Claim, "key">): string {
+  return key.slice(SESSION.length + 1);
+}
+
+/** Claims sessions for this gateway, and prepares their logs. */
+export class SessionOwnership implements SessionOwners {
+  readonly #claims: Claims;
+  readonly #storage: SharedStorage;
+
+  constructor(claims: Claims, storage: SharedStorage) {
+    this.#claims = claims;
+    this.#storage = storage;
+  }
+
+  async create(tenantId: string, sessionId: string, register: () => Promise<unknown>): Promise<void> {
+    await this.#claims.claim({ key: sessionKey(sessionId), tenantId });
+    try {
+      await register();
+      await this.#storage.logs.open(sessionId, tenantId, { isSession: true, isNew: true });
+      await this.#tally(tenantId, sessionId, null);
+    } catch (error) {
+      await this.release(tenantId, sessionId);
+      throw error;
+    }
+  }
+
+  async hydrate(tenantId: string, sessionId: string): Promise<HydratedSession | null> {
+    const storage = this.#storage;
+    // The claim comes first: the former owner has written all that it ever will.
+    await this.#claims.claim({ key: sessionKey(sessionId), tenantId });
+    await storage.changes.sync();
+    await storage.logs.open(sessionId, tenantId, { isSession: true });
+    const hydrated = await storage.hydrate(tenantId, sessionId);
+    if (hydrated !== null) await this.#tally(tenantId, sessionId, hydrated);
+    return hydrated;
+  }
+
+  async release(tenantId: string, sessionId: string): Promise<void> {
+    const key = sessionKey(sessionId);
+    if (this.#claims.tenantOf(key) !== tenantId) return;
+    this.#storage.logs.close(sessionId);
+    await this.#claims.release(key);
+  }
+
+  async withoutOwner(sessionIds: readonly string[]): Promise<string[]> {
+    return (await this.#claims.unclaimed(sessionIds.map(sessionKey))).map((key) => sessionOf({ key }));
+  }
+
+  async #tally(tenantId: string, sessionId: string, hydrated: HydratedSession | null): Promise<void> {
+    const { local, logs } = this.#storage;
+    const sql = "SELECT agent_type, copied_seq FROM sessions WHERE id = ?";
+    const [row] = await local.query<Pick<SessionRow, "agent_type"> & { copied_seq: number }>({ kind: "registry", tenantId }, sql, [
+      sessionId,
+    ]);
+    const queuedTurnIds = hydrated?.queued.map(({ turnId }) => turnId) ?? [];
+    const start = { sessionId, agentType: row?.agent_type ?? "", copiedSeq: row?.copied_seq ?? 0, queuedTurnIds };
+    logs.tally(sessionId, new SessionTally({ ...start, totals: hydrated?.row ?? EMPTY_TOTALS }));
+  }
+}

@@ -1,0 +1,94 @@
+import { existsSync } from "node:fs";
+import { encodeBatch, type SectionDraft } from "../../log/journal-format.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { DatabaseName } from "../storage/database-pool.ts";
+import { removeTree } from "../storage/remove-tree.ts";
+import type { JournalScope, SqlValue, Statement } from "../storage/requests.ts";
+import type { StorageParts } from "../storage/start-storage.ts";
+import { Storage } from "../storage/storage.ts";
+import { ChangeLog } from "./changes/change-log.ts";
+import { Copies } from "./changes/copies.ts";
+import type { Database } from "./database/database.ts";
+import type { Fence } from "./fence.ts";
+import type { LocalCopy } from "./local-copy.ts";
+import { SharedLogs } from "./logs/shared-logs.ts";
+
+export interface SharedStorageOptions {
+  readonly id: string;
+  readonly database: Database;
+  readonly fence: Fence;
+  readonly log: Logger;
+}
+
+/** Storage whose commits go to PostgreSQL first. Its databases are copies. */
+export class SharedStorage extends Storage {
+  readonly local: LocalCopy;
+  readonly copies: Copies;
+  readonly changes: ChangeLog;
+  readonly logs: SharedLogs;
+
+  constructor(parts: StorageParts, { id, database, fence, log }: SharedStorageOptions) {
+    super(parts);
+    this.local = {
+      write: (call, request) => this.write(call, request),
+      position: () => this.position,
+      commit: (batch) => this.commitEncoded(batch),
+      applyJournal: (scope) => super.applyJournal(scope),
+      query: (name, sql, params) => super.query(name, sql, params),
+      release: (name) => this.release(name),
+      changed: (change, isOwn) => this.changed(change, isOwn),
+      dropTenant: (tenantId) => this.#dropTenant(tenantId),
+    };
+    this.copies = new Copies(id, this.local, log);
+    this.changes = new ChangeLog({ id, database, fence, apply: (entries) => this.copies.apply(entries) });
+    this.logs = new SharedLogs({ id, database, fence, changes: this.changes, copies: this.copies, local: this.local, log });
+  }
+
+  /** Never fails: waits for as long as PostgreSQL is away, and for ever once the gateway is gone. */
+  override async commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
+    const batch = encodeBatch(drafts);
+    await this.logs.commit(drafts, batch);
+    return batch.payloads;
+  }
+
+  override async applyJournal(scope: JournalScope): Promise<void> {
+    if ("tenantId" in scope) return this.changes.sync();
+    await this.logs.refresh(scope.sessionId);
+    await super.applyJournal(scope);
+  }
+
+  override transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {
+    // Without statements, a transaction only creates or migrates the database.
+    if (!this.#isShared(database) || (statements.length === 0 && this.#exists(database))) return super.transact(database, statements);
+    return this.changes.append({ kind: "change", change: { database, statements } });
+  }
+
+  override transactAndRead<Rows extends readonly unknown[][]>(database: DatabaseName, statements: readonly Statement[]): Promise<Rows> {
+    if (!this.#isShared(database)) return super.transactAndRead(database, statements);
+    return this.changes.append({ kind: "read", change: { database, statements } });
+  }
+
+  override async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
+    if (this.#isShared(database)) await this.changes.sync();
+    return super.query(database, sql, params);
+  }
+
+  /** Whether the transactions of a database go through the log of changes. The others, and those of a sealed tenant, stay here. */
+  #isShared(database: DatabaseName): boolean {
+    return (database.kind === "registry" || database.kind === "platform") && !this.isSealed(database);
+  }
+
+  #exists(database: DatabaseName): boolean {
+    return existsSync("tenantId" in database ? this.layout.registry(database.tenantId) : this.layout.platform);
+  }
+
+  async #dropTenant(tenantId: string): Promise<void> {
+    this.seal(tenantId);
+    await this.logs.removeCopiesOf(tenantId);
+    await this.releaseAll([
+      { kind: "registry", tenantId },
+      { kind: "rooms", tenantId },
+    ]);
+    await removeTree(this.layout.tenant(tenantId));
+  }
+}

@@ -1,0 +1,58 @@
+import { randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { inject, onTestFinished } from "vitest";
+import { queryOnce } from "../../../scripts/cluster/postgres.ts";
+import { GatewayProcess, type GatewayProcessOptions } from "../../testing/gateway-process.ts";
+import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../testing/test-gateway.ts";
+import type { Cluster } from "../cluster.ts";
+import { DECLARE_GONE } from "../membership/statements.ts";
+
+/** A gateway of a cluster in this process. */
+export type ClusterGateway = TestGateway & { cluster: Cluster };
+
+/** A database and a shared folder, which end with the test. */
+export interface TestCluster {
+  databaseUrl: string;
+  filesDir: string;
+  /** The variables of its gateways. */
+  env: Record<string, string>;
+  /** Starts a gateway in this process. */
+  start(options?: TestGatewayOptions): Promise<ClusterGateway>;
+  /** Starts a gateway as a process of its own. */
+  spawn(env?: Record<string, string>, options?: Partial<GatewayProcessOptions>): Promise<GatewayProcess>;
+  /** Returns the ID that a gateway has in the cluster. */
+  idOf(gateway: ClusterGateway | GatewayProcess): Promise<string>;
+  /** Declares a gateway gone, as others do after `TAKEOVER_TIME`. They notice it with their next beat. */
+  declareGone(gateway: ClusterGateway | GatewayProcess): Promise<void>;
+  /** Runs a statement in the database. Values of the type `bigint` are texts. */
+  query<Row>(sql: string, params?: readonly unknown[]): Promise<Row[]>;
+}
+
+/** Creates an empty database. @param serverUrl another server than the one that all tests share */
+export async function startTestCluster(serverUrl = inject("postgresUrl")): Promise<TestCluster> {
+  const name = `test_${randomUUID().replaceAll("-", "")}`;
+  await queryOnce(serverUrl, `CREATE DATABASE ${name} STRATEGY FILE_COPY`);
+  const databaseUrl = new URL(name, serverUrl).href;
+  if (serverUrl === inject("postgresUrl")) onTestFinished(async () => void (await queryOnce(serverUrl, `DROP DATABASE ${name} (FORCE)`)));
+  const filesDir = await temporaryFolder();
+  // Long, so that a busy machine causes no takeover.
+  const env = { DATABASE_URL: databaseUrl, FILES_DIR: filesDir, PEER_KEY: "test-key-".repeat(4), TAKEOVER_TIME: "600000" };
+  const query: TestCluster["query"] = (sql, params) => queryOnce(databaseUrl, sql, params);
+  const idOf: TestCluster["idOf"] = async ({ dataDir }) => (await readFile(join(dataDir, "gateway-id"), "utf8")).trim();
+  return {
+    databaseUrl,
+    filesDir,
+    env,
+    start: async (options = {}) => (await startTestGateway({ ...options, env: { ...env, ...options.env } })) as ClusterGateway,
+    spawn: async (more = {}, options = {}) =>
+      GatewayProcess.start({ dataDir: await temporaryFolder(), ...options, env: { ...env, ...more } }),
+    idOf,
+    async declareGone(gateway) {
+      const id = await idOf(gateway);
+      await query(DECLARE_GONE, [id, null, id]);
+    },
+    query,
+  };
+}

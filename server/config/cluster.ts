@@ -1,0 +1,55 @@
+import type { Env } from "./variables.ts";
+
+/** Configuration of a gateway that is one of several. */
+export interface ClusterConfig {
+  /** Connection URL of PostgreSQL. */
+  readonly databaseUrl: string;
+  /** Folder that all gateways share. */
+  readonly filesDir: string;
+  /** Secret with which gateways authenticate to each other. */
+  readonly peerKey: string;
+  readonly peerHost: string;
+  readonly peerPort: number;
+  /** URL at which other gateways reach this one; null if it follows from host and port. */
+  readonly peerUrl: string | null;
+  /** Time without a beat after which other gateways take over, in ms. */
+  readonly takeoverMs: number;
+}
+
+const DEV_KEY = "dev";
+const SHORTEST_KEY = 32;
+const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
+
+/** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
+export function readCluster(env: Env, { devMode, host }: { devMode: boolean; host: string }, problems: string[]): ClusterConfig | null {
+  const { DATABASE_URL, FILES_DIR, PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME } = env;
+  if (!DATABASE_URL) return null;
+  // The problem never repeats the URL, because it can contain a password.
+  if (!/^postgres(ql)?:\/\//i.test(DATABASE_URL) || !URL.canParse(DATABASE_URL.replace("@/", "@localhost/"))) {
+    problems.push("DATABASE_URL: must name a database of PostgreSQL, like postgres://user:password@db.example.com/diminuendo.");
+  }
+  if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
+  const peerKey = PEER_KEY || DEV_KEY;
+  if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
+    problems.push(`PEER_KEY: must be at least ${SHORTEST_KEY} printable ASCII characters without spaces, the same for all gateways.`);
+  }
+  const peerHost = (PEER_HOST || host).replace(/^\[(.+)\]$/, "$1");
+  if (devMode && peerHost !== host && peerKey.length < SHORTEST_KEY) {
+    problems.push(`PEER_HOST: requires a PEER_KEY of at least ${SHORTEST_KEY} characters, also in dev mode.`);
+  }
+  const peerPort = wholeNumber(PEER_PORT || "0");
+  if (!(peerPort <= 65535)) problems.push("PEER_PORT: must be a number from 0 to 65535; 0 selects a free port.");
+  if (PEER_URL && !(/^http:\/\/[^/?#@]+\/?$/i.test(PEER_URL) && URL.canParse(PEER_URL))) {
+    problems.push("PEER_URL: must be an http URL without a path, like http://10.0.0.7:8081.");
+  }
+  const takeoverMs = TAKEOVER_TIME ? wholeNumber(TAKEOVER_TIME) : TAKEOVER_MS.initial;
+  if (!(takeoverMs >= TAKEOVER_MS.least && takeoverMs <= TAKEOVER_MS.most)) {
+    problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
+  }
+  const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
+  return { databaseUrl: DATABASE_URL, filesDir: FILES_DIR ?? "", peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+}
+
+function wholeNumber(text: string): number {
+  return /^\d+$/.test(text) ? Number(text) : Number.NaN;
+}

@@ -1,0 +1,17 @@
+import type { HydratedSession } from "../storage/log-applier.ts";
+
+/** Decides which of several gateways works on a session. */
+export interface SessionOwners {
+  /** Makes this gateway the owner of a new session. @param register inserts its row into the registry */
+  create(tenantId: string, sessionId: string, register: () => Promise<unknown>): Promise<void>;
+  /**
+   * Makes this gateway the owner of a session, and reads it like `Storage.hydrate`.
+   *
+   * @throws Elsewhere
+   */
+  hydrate(tenantId: string, sessionId: string): Promise<HydratedSession | null>;
+  /** Leaves a session to the gateway that needs it next. All its events must be committed. No-op if this gateway is not the owner. */
+  release(tenantId: string, sessionId: string): Promise<void>;
+  /** Returns the sessions that no gateway owns, not even one that is gone. */
+  withoutOwner(sessionIds: readonly string[]): Promise<string[]>;
+}

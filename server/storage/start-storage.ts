@@ -1,0 +1,57 @@
+import { Journal } from "./journal.ts";
+import { type Folders, Layout } from "./layout.ts";
+import type { ReaderCalls, WriterCalls } from "./requests.ts";
+import { type FaultListener, ThreadClient } from "./thread-client.ts";
+
+/** Share of the open databases available to the writer thread. The reader thread gets the rest. */
+const WRITER_SHARE = 0.75;
+
+export interface StorageOptions {
+  root: Folders;
+  /** Maximum number of open SQLite databases. */
+  openDatabases: number;
+  onFault: FaultListener;
+}
+
+/** The threads and the journal of a `Storage`. */
+export interface StorageParts {
+  readonly layout: Layout;
+  readonly writer: ThreadClient<WriterCalls>;
+  readonly reader: ThreadClient<ReaderCalls>;
+  readonly journal: Journal;
+  readonly onFault: FaultListener;
+  /** Called with each tenant whose journal has new entries. */
+  readonly entryListeners: Set<(tenantId: string) => void>;
+}
+
+/** Starts the threads, and applies what earlier processes have left in the journal. */
+export async function startStorage({
+  root,
+  openDatabases,
+  onFault,
+}: StorageOptions): Promise<{ parts: StorageParts; unreadableBytes: number }> {
+  const layout = new Layout(root);
+  const writers = Math.floor(openDatabases * WRITER_SHARE);
+  const entryListeners: StorageParts["entryListeners"] = new Set();
+  const writer = new ThreadClient<WriterCalls>(
+    new URL("./writer.worker.ts", import.meta.url),
+    { root, databases: writers },
+    onFault,
+    (tenantIds) => {
+      for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId);
+    },
+  );
+  const reader = new ThreadClient<ReaderCalls>(
+    new URL("./reader.worker.ts", import.meta.url),
+    { root, databases: openDatabases - writers },
+    onFault,
+  );
+  try {
+    const { nextSegment, unreadableBytes } = await writer.call("recover", {});
+    const journal = await Journal.open(layout.journal, nextSegment);
+    return { parts: { layout, writer, reader, journal, onFault, entryListeners }, unreadableBytes };
+  } catch (error) {
+    await Promise.all([writer.terminate(), reader.terminate()]);
+    throw error;
+  }
+}
