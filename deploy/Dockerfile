@@ -1,0 +1,33 @@
+# Build it from the root of the repository: docker build -f deploy/Dockerfile -t diminuendo .
+
+FROM node:24-bookworm-slim AS build
+WORKDIR /source
+COPY . .
+# Also compiles the gateway and the console to dist/.
+RUN npm ci
+# Keep only the packages that the gateway runs with, in the versions of the lock file.
+RUN npm ci --omit=dev --workspaces=false --ignore-scripts \
+  && find node_modules -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' \) -delete
+
+FROM node:24-bookworm-slim
+# tini reaps the processes that agents leave behind. git clones repositories into workspaces.
+RUN apt-get update \
+  && apt-get install -y --no-install-recommends ca-certificates git tini \
+  && rm -rf /var/lib/apt/lists/* \
+  && install -d -o node -g node -m 0700 /data /files \
+  && ln -s /opt/diminuendo/clients/cli/diminuendo.js /usr/local/bin/diminuendo
+WORKDIR /opt/diminuendo
+COPY --from=build /source/node_modules node_modules
+COPY --from=build /source/package.json /source/LICENSE ./
+COPY --from=build /source/clients/cli/diminuendo.js clients/cli/
+COPY --from=build /source/dist dist
+
+# The user node, as a number, so that Kubernetes can verify that it is not root.
+USER 1000:1000
+WORKDIR /data
+ENV NODE_ENV=production DATA_DIR=/data
+EXPOSE 8080
+HEALTHCHECK --interval=5s --timeout=5s --start-period=60s \
+  CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT || 8080}/ready`).then(({ ok }) => process.exit(ok ? 0 : 1))"]
+ENTRYPOINT ["tini", "--"]
+CMD ["diminuendo", "start"]

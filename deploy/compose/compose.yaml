@@ -1,0 +1,88 @@
+# Three gateways, PostgreSQL with a synchronous standby, and a proxy, on one machine. docs/cluster-runbook.md explains how to run it.
+name: diminuendo
+
+x-gateway: &gateway
+  image: ${IMAGE:-diminuendo}
+  restart: unless-stopped
+  # Stopping or replacing a container drains its gateway. The period is longer than DRAIN_TIME and the shutdown.
+  stop_signal: SIGQUIT
+  stop_grace_period: 11m
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  ulimits: { core: 0 }
+  networks: [gateways]
+  # Further variables, for example the key of a model.
+  env_file: [{ path: gateway.env, required: false }]
+  volumes: ["files:/files"]
+  depends_on:
+    proxy: { condition: service_started }
+
+x-gateway-environment: &gateway-environment
+  DATABASE_URL: postgres://diminuendo:${DATABASE_PASSWORD:?Run ./create-env.sh first.}@proxy:5432/diminuendo
+  FILES_DIR: /files
+  PEER_KEY: ${PEER_KEY:?Run ./create-env.sh first.}
+  PEER_PORT: "8081"
+  ENCRYPTION_KEYS: ${ENCRYPTION_KEYS:?Run ./create-env.sh first.}
+  PUBLIC_URL: ${PUBLIC_URL:-http://localhost:8080}
+  # The ranges of Docker's networks. Only the proxy has a published port, and it replaces the forwarding headers of clients.
+  TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+
+x-database: &database
+  image: postgres:17-bookworm
+  restart: unless-stopped
+  user: postgres
+  entrypoint: [sh, /postgres.sh]
+  shm_size: 256m
+  networks: [database]
+  healthcheck:
+    test: [CMD, pg_isready]
+    interval: 2s
+    start_period: 60s
+
+x-database-environment: &database-environment
+  PGPASSWORD: ${POSTGRES_PASSWORD:?Run ./create-env.sh first.}
+  DATABASE_PASSWORD: ${DATABASE_PASSWORD:?Run ./create-env.sh first.}
+
+services:
+  gateway-1:
+    <<: *gateway
+    build: { context: ../.., dockerfile: deploy/Dockerfile }
+    hostname: gateway-1
+    environment: { <<: *gateway-environment, PEER_URL: "http://gateway-1:8081" }
+  gateway-2:
+    <<: *gateway
+    hostname: gateway-2
+    environment: { <<: *gateway-environment, PEER_URL: "http://gateway-2:8081" }
+  gateway-3:
+    <<: *gateway
+    hostname: gateway-3
+    environment: { <<: *gateway-environment, PEER_URL: "http://gateway-3:8081" }
+
+  db-1:
+    <<: *database
+    environment: { <<: *database-environment, OTHER: db-2, IS_FIRST: "true" }
+    volumes: ["db-1:/var/lib/postgresql/data", "./postgres.sh:/postgres.sh:ro"]
+  db-2:
+    <<: *database
+    environment: { <<: *database-environment, OTHER: db-1 }
+    volumes: ["db-2:/var/lib/postgresql/data", "./postgres.sh:/postgres.sh:ro"]
+
+  proxy:
+    image: haproxy:3.0-alpine
+    restart: unless-stopped
+    networks: [gateways, database]
+    ports: ["${LISTEN:-127.0.0.1:8080}:8080"]
+    volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
+    depends_on:
+      db-1: { condition: service_healthy }
+      db-2: { condition: service_healthy }
+
+networks:
+  gateways:
+  database:
+    internal: true
+
+volumes:
+  files:
+  db-1:
+  db-2:

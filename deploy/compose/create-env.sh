@@ -1,0 +1,11 @@
+#!/bin/sh
+# Writes new secrets to .env beside this file, unless it exists. Keep a copy: backups cannot be read without ENCRYPTION_KEYS.
+set -euC
+umask 077
+hex() { od -An -N24 -tx1 /dev/urandom | tr -d ' \n'; }
+cat > "$(dirname "$0")/.env" <<END
+POSTGRES_PASSWORD=$(hex)
+DATABASE_PASSWORD=$(hex)
+PEER_KEY=$(hex)
+ENCRYPTION_KEYS=first:$(head -c 32 /dev/urandom | base64)
+END

@@ -1,0 +1,16 @@
+# Gateways on a PostgreSQL that you provide. docs/cluster-runbook.md explains how to run them.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+
+resources: [deployment.yaml, service.yaml, files.yaml, disruption-budget.yaml, network-policy.yaml]
+
+images:
+  # Add newName and newTag of the image that you have pushed.
+  - name: diminuendo
+
+configMapGenerator:
+  - name: diminuendo
+    literals:
+      - PUBLIC_URL=https://agents.example.com
+      # The addresses of your ingress controller.
+      - TRUSTED_PROXIES=10.0.0.0/8

@@ -1,0 +1,9 @@
+# Point your ingress at this service. It needs WebSockets, and no sticky sessions.
+apiVersion: v1
+kind: Service
+metadata:
+  name: diminuendo
+spec:
+  selector: { app.kubernetes.io/name: diminuendo }
+  ports:
+    - { name: http, port: 80, targetPort: http }
