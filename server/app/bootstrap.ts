@@ -3,7 +3,7 @@ import { HttpListener } from "../http/http-listener.ts";
 
 /** Exit codes of sysexits.h. */
 export const EXIT_FAILURE = 1;
-const EXIT_CONFIG = 78;
+export const EXIT_CONFIG = 78;
 
 /** Parts of the process that exist before the rest of the gateway is loaded. */
 export interface Bootstrap {

@@ -64,7 +64,7 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id } });
     await removeTree(layout.root);
     await mkdir(layout.root, { recursive: true });
-    const snapshot = await loadSnapshot(database, layout);
+    const snapshot = await database.transaction((query) => loadSnapshot(query, layout), { mode: "ISOLATION LEVEL REPEATABLE READ" });
     const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault });
     const storage = new SharedStorage(parts, { id, database, fence, log });
     undo.push(() => storage.close());

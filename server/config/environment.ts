@@ -99,7 +99,7 @@ export function readConfig(variables: Env): Config {
 }
 
 /** Removes line ends from the values. Docker passes on the carriage returns of an `--env-file` that was saved on Windows. */
-function withoutLineEnds(env: Env): Env {
+export function withoutLineEnds(env: Env): Env {
   const read = (name: string | symbol) => env[String(name)]?.replace(/[\r\n]+$/, "");
   return new Proxy<Env>(Object.create(null), {
     get: (_target, name) => read(name),

@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { workerData } from "node:worker_threads";
 import { StorageError, toStorageError } from "../../log/storage-error.ts";
-import { applyChanges, readStatement } from "./apply-changes.ts";
+import { databaseCalls } from "./database-calls.ts";
 import { DatabasePool, type OpenDatabase } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
 import { lockFolder } from "./folder-lock.ts";
@@ -47,13 +47,7 @@ serveCalls<WriterCalls>(
       report(faults);
       return { nextSegment, unreadableBytes };
     },
-    transact({ changes }: WriterCalls["transact"]["request"]) {
-      return applyChanges(pool, changes);
-    },
-    transactAndRead({ database, statements }: WriterCalls["transactAndRead"]["request"]) {
-      const opened = pool.get(database);
-      return opened.transaction(() => statements.map((statement) => readStatement(opened, statement)));
-    },
+    ...databaseCalls(pool),
     committed({ position }: WriterCalls["committed"]["request"]) {
       applier.ingest(position);
       return applier.backlogBytes <= BACKLOG_BYTES;
@@ -110,13 +104,6 @@ serveCalls<WriterCalls>(
     vacuum({ database }: WriterCalls["vacuum"]["request"]) {
       pool.get(database).vacuum();
       return null;
-    },
-    useSchema({ steps }: WriterCalls["useSchema"]["request"]) {
-      pool.useSchema(steps);
-      return null;
-    },
-    serialize({ database }: WriterCalls["serialize"]["request"]) {
-      return pool.find(database)?.serialize() ?? null;
     },
     removeCopy({ position, sessionId }: WriterCalls["removeCopy"]["request"]) {
       applier.ingest(position);

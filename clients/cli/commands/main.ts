@@ -140,6 +140,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   start: "server/main",
   doctor: "server/app/doctor/main",
   drain: "server/app/drain/main",
+  cluster: "server/app/cluster-move/main",
   restart: "server/app/restart/main",
   "agent-host": "server/app/agent-host/main",
   operator: "server/app/operator/main",

@@ -4,7 +4,7 @@ import { Coalesced } from "../coalesced.ts";
 import { type Database, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
-import type { Entry, PlacedEntry } from "./entries.ts";
+import { type Entry, entriesOf, type PlacedEntry, type StoredChange } from "./entries.ts";
 
 /*
  * Appends take their numbers from a sequence and no lock, so gateways commit at the same time. A reader that finds a number missing
@@ -50,11 +50,8 @@ const READ: Prepared = {
     ) AS page ON true WHERE id = $1 AND NOT gone ORDER BY number`,
 };
 
-interface Row {
-  number: number;
-  gateway: string | null;
-  serial: number | null;
-  body: string | null;
+interface Row extends StoredChange {
+  readonly serial: number | null;
 }
 
 interface Waiter {
@@ -226,18 +223,15 @@ export class ChangeLog {
   async #apply(rows: readonly Row[]): Promise<void> {
     const { id, fence, apply } = this.#options;
     if (!this.#isFollowing) throw left();
-    const entriesOf = rows.map(({ body }) => JSON.parse(body ?? "[]") as Entry[]);
-    const placed = rows.flatMap(({ number, gateway }, row) =>
-      (entriesOf[row] ?? []).map((entry) => ({ number, gateway: gateway ?? "", entry })),
-    );
-    const outcomes = await apply(placed).catch((error: unknown) => {
+    const entries = rows.map(entriesOf);
+    const outcomes = await apply(entries.flat()).catch((error: unknown) => {
       if (this.#isFollowing) fence.close("the local copies cannot be written", error);
       throw left();
     });
     let first = 0;
     for (const [index, row] of rows.entries()) {
       if (row.gateway === id) this.#settle(row.serial ?? 0, outcomes, first);
-      first += entriesOf[index]?.length ?? 0;
+      first += entries[index]?.length ?? 0;
       this.#last = { ...row, body: null };
       this.#position = row.number;
     }

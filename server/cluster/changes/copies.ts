@@ -1,8 +1,9 @@
 import { StorageError, toStorageError } from "../../../log/storage-error.ts";
 import type { Logger } from "../../observability/logger.ts";
+import type { DatabaseCall } from "../../storage/database-calls.ts";
 import type { DatabaseName, SchemaSteps } from "../../storage/database-pool.ts";
 import type { TransferredError } from "../../storage/fault.ts";
-import type { Change } from "../../storage/requests.ts";
+import type { Change, WriterCalls } from "../../storage/requests.ts";
 import type { LocalCopy } from "../local-copy.ts";
 import type { Entry, PlacedEntry } from "./entries.ts";
 
@@ -11,6 +12,11 @@ export interface CopiesState {
   readonly steps: SchemaSteps;
   /** Tenants that were purged. */
   readonly dropped: readonly string[];
+}
+
+/** The databases that entries are applied to. */
+export interface CopiesTarget extends Pick<LocalCopy, "changed" | "dropTenant"> {
+  write<Name extends DatabaseCall>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]>;
 }
 
 export type NewsListener = (data: never, from: string) => void;
@@ -32,13 +38,13 @@ export class Copies {
   /** Number of the last entry that may have changed a database since the snapshot that was loaded, by tenant. */
   readonly changedAt = new Map<string, number>();
   readonly #id: string;
-  readonly #local: LocalCopy;
+  readonly #local: CopiesTarget;
   readonly #log: Logger;
   readonly #listeners = new Map<string, NewsListener[]>();
   #state: CopiesState = { steps: { platform: [], registry: [] }, dropped: [] };
   #dropped = new Set<string>();
 
-  constructor(id: string, local: LocalCopy, log: Logger) {
+  constructor(id: string, local: CopiesTarget, log: Logger) {
     this.#id = id;
     this.#local = local;
     this.#log = log;

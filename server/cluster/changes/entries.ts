@@ -13,6 +13,17 @@ export type Entry =
   /** Removes the copies of a tenant. Later transactions of it fail. */
   | { kind: "drop"; tenantId: string };
 
+/** A row of the table `changes`. */
+export interface StoredChange {
+  readonly number: number;
+  readonly gateway: string | null;
+  readonly body: string | null;
+}
+
+export function entriesOf({ number, gateway, body }: StoredChange): PlacedEntry[] {
+  return (JSON.parse(body ?? "[]") as Entry[]).map((entry) => ({ number, gateway: gateway ?? "", entry }));
+}
+
 /** An entry with its place in the log. */
 export interface PlacedEntry {
   readonly number: number;

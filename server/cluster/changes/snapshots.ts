@@ -14,23 +14,21 @@ const TRIM = `
   trimmed AS (DELETE FROM changes WHERE number < (SELECT number FROM needed))
   SELECT number FROM needed`;
 
-/** Writes the files of the last snapshot. Returns the number of the last change that it includes, and null as state if there is none. */
-export function loadSnapshot(database: Database, layout: Layout): Promise<{ number: number; state: CopiesState | null }> {
-  const load = async (query: Query) => {
-    const [row] = await query<{ snapshot: number; snapshot_state: string | null }>("SELECT snapshot, snapshot_state FROM cluster");
-    const parts = await query<{ tenant_id: string; part: number }>("SELECT tenant_id, part FROM snapshots ORDER BY tenant_id, part");
-    for (const { tenant_id: tenantId, part } of parts) {
-      const path = tenantId === "" ? layout.platform : layout.registry(tenantId);
-      const [found] = await query<{ content: Buffer }>("SELECT content FROM snapshots WHERE tenant_id = $1 AND part = $2", [
-        tenantId,
-        part,
-      ]);
-      await mkdir(dirname(path), { recursive: true });
-      await appendFile(path, found?.content ?? "");
-    }
-    return { number: row?.snapshot ?? 0, state: JSON.parse(row?.snapshot_state ?? "null") as CopiesState | null };
-  };
-  return database.transaction(load, { mode: "ISOLATION LEVEL REPEATABLE READ READ ONLY" });
+/**
+ * Writes the files of the last snapshot. Returns the number of the last change that it includes, and null as state if there is none.
+ *
+ * @param query must see no other snapshot until the end
+ */
+export async function loadSnapshot(query: Query, layout: Layout): Promise<{ number: number; state: CopiesState | null }> {
+  const [row] = await query<{ snapshot: number; snapshot_state: string | null }>("SELECT snapshot, snapshot_state FROM cluster");
+  const parts = await query<{ tenant_id: string; part: number }>("SELECT tenant_id, part FROM snapshots ORDER BY tenant_id, part");
+  for (const { tenant_id: tenantId, part } of parts) {
+    const path = tenantId === "" ? layout.platform : layout.registry(tenantId);
+    const [found] = await query<{ content: Buffer }>("SELECT content FROM snapshots WHERE tenant_id = $1 AND part = $2", [tenantId, part]);
+    await mkdir(dirname(path), { recursive: true });
+    await appendFile(path, found?.content ?? "");
+  }
+  return { number: row?.snapshot ?? 0, state: JSON.parse(row?.snapshot_state ?? "null") as CopiesState | null };
 }
 
 /** Replaces the snapshot of a database. @param content null if the database was removed */

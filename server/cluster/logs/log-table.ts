@@ -62,10 +62,18 @@ export function writeTick(
   body: string | null,
   isRepeated: boolean,
 ): Promise<{ count: number }[]> {
-  const { gateway, bytes, sections, removed } = tick;
+  const { gateway, removed } = tick;
   const first = removed.length > 0 ? TICK_WITH_REMOVAL : TICK;
-  return query(isRepeated ? REPEATED_TICK : first, [
-    gateway,
+  return query(isRepeated ? REPEATED_TICK : first, [gateway, ...columnsOf(tick), serial, body, removed]);
+}
+
+/** Stores sections without a fence, while no gateway runs. */
+export async function insertSections(query: Query, sections: readonly NumberedSection[]): Promise<void> {
+  await query(`WITH writer AS (SELECT $1::uuid) ${INSERT}`, [null, ...columnsOf(joinPayloads(sections))]);
+}
+
+function columnsOf({ bytes, sections }: SectionRows): unknown[] {
+  return [
     bytes,
     sections.map(({ logId }) => logId),
     sections.map(({ number }) => number),
@@ -74,10 +82,7 @@ export function writeTick(
     sections.map(({ tenantId }) => tenantId),
     sections.map(({ payload }) => payload.byteOffset - bytes.byteOffset + 1),
     sections.map(({ payload }) => payload.length),
-    serial,
-    body,
-    removed,
-  ]);
+  ];
 }
 
 /** Puts the payloads of sections into one buffer. */

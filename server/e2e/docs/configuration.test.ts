@@ -7,6 +7,7 @@ const LIMITS = { RATE_LIMIT_READ: "600", RATE_LIMIT_WRITE: "120", RATE_LIMIT_EXP
 /** A value for each variable that does not take the address of a server. */
 const EXAMPLES: Readonly<Record<string, string>> = {
   AUTH_TENANT: "acme",
+  DATABASE_URL: "postgres://db.example.com/diminuendo",
   OBJECTS_URL: "s3://bucket",
   MAX_FILE_QUOTA: "20GiB",
   TRUSTED_PROXIES: "10.0.0.7",
@@ -46,7 +47,7 @@ test("the table lists every variable that is read", () => {
 test("each default is the value of an unset variable, and an empty cell means that there is none", () => {
   for (const { name, initial } of VARIABLES) {
     if (initial === "") {
-      const set = readConfig({ [name]: EXAMPLES[name] ?? "https://a.example" });
+      const set = readConfig({ FILES_DIR: "files", [name]: EXAMPLES[name] ?? "https://a.example" });
       const changed = Object.entries(readConfig({})).filter(([field, value]) => String(set[field as keyof typeof set]) !== String(value));
       expect(
         changed.map(([, value]) => value ?? []),

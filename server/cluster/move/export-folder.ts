@@ -1,0 +1,92 @@
+import { mkdir, readdir, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { StorageError } from "../../../log/storage-error.ts";
+import { createLogger } from "../../observability/logger.ts";
+import { databaseCalls } from "../../storage/database-calls.ts";
+import { DatabasePool, OWN_SCHEMA } from "../../storage/database-pool.ts";
+import { Layout } from "../../storage/layout.ts";
+import { projectSessions } from "../../storage/registry-projection.ts";
+import { removeTree } from "../../storage/remove-tree.ts";
+import { applySections, countQueuedTurns, createSession } from "../../storage/session-database.ts";
+import { Copies } from "../changes/copies.ts";
+import { entriesOf, type StoredChange } from "../changes/entries.ts";
+import { loadSnapshot } from "../changes/snapshots.ts";
+import type { Query } from "../database/database.ts";
+import { readLog } from "../logs/log-table.ts";
+import { copyFiles } from "./copy-files.ts";
+import { inMove, type Moved, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
+import { DATA_PARTS } from "./parts.ts";
+
+const CHANGES = "SELECT number, gateway, body FROM changes WHERE number > $1 ORDER BY number LIMIT 500";
+
+/**
+ * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster does not change.
+ *
+ * @throws StorageError if gateways are running, or the folder is not empty
+ */
+export async function exportFolder(options: MoveOptions): Promise<Moved> {
+  const layout = new Layout(options.dataDir);
+  await mkdir(layout.root, { recursive: true });
+  if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);
+  const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
+  try {
+    return await inMove(options, async (query) => {
+      await exportDatabases(query, layout, pool);
+      const tenantIds = tenantsIn(layout);
+      let sessions = 0;
+      for (const tenantId of tenantIds) sessions += await exportSessions(query, pool, tenantId);
+      pool.close();
+      options.report("Copying the files …");
+      await copyFiles(options.filesDir, layout.root);
+      for (const part of DATA_PARTS) await part.export({ ...options, query, tenantIds });
+      await mkdir(layout.journal);
+      return { tenants: tenantIds.length, sessions };
+    });
+  } catch (error) {
+    pool.close();
+    for (const name of await readdir(layout.root)) await rm(join(layout.root, name), { recursive: true, force: true });
+    throw error;
+  }
+}
+
+/** Builds the platform and the registries as a gateway does. No transaction is running, so a missing number never arrives. */
+async function exportDatabases(query: Query, layout: Layout, pool: DatabasePool): Promise<void> {
+  const calls = databaseCalls(pool);
+  const copies = new Copies(
+    "",
+    {
+      write: async (call, request) => calls[call](request),
+      changed: () => undefined,
+      dropTenant(tenantId) {
+        pool.release({ kind: "registry", tenantId });
+        return removeTree(layout.tenant(tenantId));
+      },
+    },
+    createLogger("silent"),
+  );
+  const snapshot = await loadSnapshot(query, layout);
+  await copies.restore(snapshot.state ?? copies.state);
+  for (let after = snapshot.number; ; ) {
+    const rows = await query<StoredChange>(CHANGES, [after]);
+    const last = rows.at(-1);
+    if (last === undefined) break;
+    await copies.apply(rows.flatMap(entriesOf));
+    after = last.number;
+  }
+  if (copies.state.steps.registry.length === 0) throw new StorageError("failed", "No cluster has used this database.");
+  if (copies.lacks(OWN_SCHEMA)) pool.useSchema(OWN_SCHEMA);
+}
+
+/** Returns the number of sessions. */
+async function exportSessions(query: Query, pool: DatabasePool, tenantId: string): Promise<number> {
+  const sessions = sessionsOf(pool, tenantId);
+  for (const { id: sessionId, epoch } of sessions) {
+    const database = pool.get({ kind: "session", sessionId });
+    let row = createSession(database, sessionId, tenantId, epoch);
+    for await (const page of readLog(query, sessionId, 0)) row = applySections(database, () => row, page);
+    // The registry lacks what a turn has streamed last. It has the entries of all events.
+    projectSessions(pool, tenantId, [{ ...row, sessionId, queuedTurns: countQueuedTurns(database) }]);
+    pool.release({ kind: "session", sessionId });
+  }
+  return sessions.length;
+}

@@ -1,0 +1,95 @@
+import { existsSync } from "node:fs";
+import { StorageError, toStorageError } from "../../../log/storage-error.ts";
+import { DatabasePool, OWN_SCHEMA } from "../../storage/database-pool.ts";
+import { lockFolder } from "../../storage/folder-lock.ts";
+import { Layout } from "../../storage/layout.ts";
+import { LogApplier } from "../../storage/log-applier.ts";
+import { type CopiesState, databaseOf } from "../changes/copies.ts";
+import { storeFile } from "../changes/snapshots.ts";
+import type { Query } from "../database/database.ts";
+import { insertSections, type NumberedSection } from "../logs/log-table.ts";
+import { sessionSections } from "../logs/session-sections.ts";
+import { copyFiles } from "./copy-files.ts";
+import { inMove, type Moved, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
+import { DATA_PARTS } from "./parts.ts";
+
+/** Number of bytes from which sections are sent to PostgreSQL. */
+const INSERT_BYTES = 1024 * 1024;
+
+/**
+ * Moves the data of a gateway that is stopped into an empty cluster: all of it or nothing. The folder changes only as it does when this
+ * version starts with it.
+ *
+ * @throws StorageError if the folder is in use or damaged, or the cluster is not empty
+ */
+export async function importFolder(options: MoveOptions): Promise<Moved> {
+  const layout = new Layout(options.dataDir);
+  if (!existsSync(layout.journal)) throw new StorageError("failed", `There is no data of a gateway in ${layout.root}.`);
+  const unlock = lockFolder(layout.root);
+  const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
+  const applier = new LogApplier({ pool, layout, onFault: ({ error }) => options.report(error.message) });
+  try {
+    return await inMove(options, async (query) => {
+      const used = await query("SELECT FROM cluster WHERE snapshot > 0 OR EXISTS (SELECT FROM changes)");
+      if (used.length > 0) throw new StorageError("failed", "A cluster has used this database. Import into an empty one.");
+      const [fault] = applier.recover().faults;
+      if (fault !== undefined) throw damaged(fault.sessionId, fault.error);
+      const tenantIds = tenantsIn(layout);
+      const sessions = await importSessions(query, pool, applier, tenantIds);
+      await importDatabases(query, pool, tenantIds);
+      pool.close();
+      options.report("Copying the files …");
+      await copyFiles(layout.root, options.filesDir);
+      for (const part of DATA_PARTS) await part.import({ ...options, query, tenantIds });
+      return { tenants: tenantIds.length, sessions };
+    });
+  } finally {
+    applier.finish();
+    pool.close();
+    unlock();
+  }
+}
+
+/** Returns the number of sessions. */
+async function importSessions(query: Query, pool: DatabasePool, applier: LogApplier, tenantIds: readonly string[]): Promise<number> {
+  const waiting: NumberedSection[] = [];
+  let bytes = 0;
+  let count = 0;
+  for (const tenantId of tenantIds) {
+    for (const { id: sessionId } of sessionsOf(pool, tenantId)) {
+      count++;
+      for (const section of sectionsOf(pool, applier, tenantId, sessionId)) {
+        waiting.push(section);
+        bytes += section.payload.length;
+        if (bytes < INSERT_BYTES) continue;
+        await insertSections(query, waiting.splice(0));
+        bytes = 0;
+      }
+    }
+  }
+  await insertSections(query, waiting);
+  return count;
+}
+
+function* sectionsOf(pool: DatabasePool, applier: LogApplier, tenantId: string, sessionId: string): Generator<NumberedSection> {
+  try {
+    // Applies parked events, and begins a new epoch if the database was restored from a backup.
+    if (applier.hydrate(tenantId, sessionId) !== null)
+      yield* sessionSections(pool.get({ kind: "session", sessionId }), tenantId, sessionId);
+  } catch (error) {
+    throw damaged(sessionId, toStorageError(error));
+  }
+}
+
+/** Stores the platform and the registries as the first snapshot. */
+async function importDatabases(query: Query, pool: DatabasePool, tenantIds: readonly string[]): Promise<void> {
+  for (const tenantId of ["", ...tenantIds]) await storeFile(query, tenantId, pool.find(databaseOf(tenantId))?.serialize() ?? null);
+  const state: CopiesState = { steps: OWN_SCHEMA, dropped: [] };
+  const sql = `WITH first AS (INSERT INTO changes DEFAULT VALUES RETURNING number)
+    UPDATE cluster SET snapshot = first.number, snapshot_state = $1 FROM first`;
+  await query(sql, [JSON.stringify(state)]);
+}
+
+function damaged(sessionId: string, { failure, message }: StorageError): StorageError {
+  return new StorageError(failure, `${sessionId === "" ? "The data" : `The session ${sessionId}`} cannot be read: ${message}`);
+}

@@ -1,0 +1,54 @@
+import { existsSync, readdirSync } from "node:fs";
+import { StorageError } from "../../../log/storage-error.ts";
+import type { DatabasePool } from "../../storage/database-pool.ts";
+import type { Layout } from "../../storage/layout.ts";
+import { Database, type Query } from "../database/database.ts";
+import { migrate } from "../database/schema.ts";
+import { checkFilesFolder } from "../files-folder.ts";
+
+export interface MoveOptions {
+  readonly dataDir: string;
+  readonly filesDir: string;
+  readonly databaseUrl: string;
+  /** Prints a line for the operator. */
+  readonly report: (line: string) => void;
+}
+
+/** Numbers of what was moved. */
+export interface Moved {
+  readonly tenants: number;
+  readonly sessions: number;
+}
+
+/** Maximum number of open databases. */
+export const OPEN_DATABASES = 16;
+/** Maximum duration of a statement, in ms. */
+const STATEMENT_MS = 600_000;
+
+/** Runs a move in one transaction, during which no gateway can join. */
+export async function inMove<T>({ databaseUrl, filesDir }: MoveOptions, move: (query: Query) => Promise<T>): Promise<T> {
+  const database = new Database({ url: databaseUrl, name: "diminuendo move", connections: 1 });
+  const locked = async (query: Query) => {
+    // Copying the files may take hours.
+    await query("SET LOCAL idle_in_transaction_session_timeout = 0");
+    await query("LOCK gateways IN EXCLUSIVE MODE");
+    const running = await query("SELECT FROM beats JOIN gateways ON id = gateway WHERE at > now() - takeover_ms * interval '1 ms'");
+    if (running.length > 0) throw new StorageError("failed", `Gateways are using the database (${running.length}). Stop them first.`);
+    await checkFilesFolder(query, filesDir);
+    return move(query);
+  };
+  try {
+    await migrate(database);
+    return await database.transaction(locked, { answerMs: STATEMENT_MS });
+  } finally {
+    database.close();
+  }
+}
+
+export function tenantsIn(layout: Layout): string[] {
+  return existsSync(layout.tenants) ? readdirSync(layout.tenants).filter((name) => existsSync(layout.registry(name))) : [];
+}
+
+export function sessionsOf(pool: DatabasePool, tenantId: string): { id: string; epoch: string }[] {
+  return pool.get({ kind: "registry", tenantId }).statement("SELECT id, epoch FROM sessions").all() as { id: string; epoch: string }[];
+}

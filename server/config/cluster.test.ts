@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { type ConfigError, readConfig } from "./environment.ts";
+
+const CLUSTER = { DATABASE_URL: "postgres://ada:secret@db.example.com/diminuendo", FILES_DIR: "/files" };
+const PRODUCTION = { ...CLUSTER, NODE_ENV: "production", AUTH_URL: "https://login.example.com" };
+
+function problemsOf(env: Record<string, string>): readonly string[] {
+  try {
+    readConfig(env);
+    return [];
+  } catch (error) {
+    return (error as ConfigError).problems;
+  }
+}
+
+test("without DATABASE_URL the other variables of a cluster do not count", () => {
+  expect(readConfig({ FILES_DIR: "/files", PEER_PORT: "x" }).cluster).toBeNull();
+});
+
+test("the peer port listens where the gateway does, and line ends are removed", () => {
+  const { cluster } = readConfig({ ...CLUSTER, FILES_DIR: "/files\r", PEER_URL: "http://10.0.0.7:8081/" });
+  expect(cluster).toMatchObject({ filesDir: "/files", peerHost: "127.0.0.1", peerPort: 0, peerUrl: "http://10.0.0.7:8081", takeoverMs: 6000 });
+});
+
+test.each([
+  ["DATABASE_URL", "postgresql://ada@/diminuendo?host=/run/postgresql", "mysql://ada:secret@db/diminuendo"],
+  ["FILES_DIR", "files", ""],
+  ["PEER_KEY", "k".repeat(32), "k".repeat(31)],
+  ["PEER_KEY", "k".repeat(32), `${"k".repeat(32)} secret`],
+  ["PEER_PORT", "65535", "65536"],
+  ["PEER_URL", "http://[fd00::7]:8081", "http://10.0.0.7:8081/peer"],
+  ["TAKEOVER_TIME", "1000", "999"],
+  ["TAKEOVER_TIME", "3600000", "3600001"],
+  ["TAKEOVER_TIME", "6000", "6s"],
+])("%s accepts %j and rejects %j without repeating it", (name, valid, invalid) => {
+  const env = { ...PRODUCTION, PEER_KEY: "p".repeat(32) };
+  expect(problemsOf({ ...env, [name]: valid })).toEqual([]);
+  const problems = problemsOf({ ...env, [name]: invalid });
+  expect(problems).toEqual([expect.stringMatching(new RegExp(`^${name}: `))]);
+  expect(problems[0]).not.toContain("secret");
+});
+
+test("the key of dev mode is accepted only on the gateway's own address", () => {
+  expect(problemsOf(PRODUCTION)).toEqual([expect.stringMatching(/^PEER_KEY: /)]);
+  expect(problemsOf({ ...CLUSTER, PEER_HOST: "0.0.0.0" })).toEqual([expect.stringMatching(/^PEER_HOST: /)]);
+});
