@@ -60,9 +60,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   await parts.hosts.reconnect();
   await core.cluster?.start(parts.directory, core.gate);
   await transports.open();
-  core.podium?.records.open().catch((error: unknown) => {
-    core.observer.warn("", "", "deleting unused instances on Podium failed", error);
-  });
+  const deleteUnusedInstances = () =>
+    core.podium?.records.open().catch((error: unknown) => core.observer.warn("", "", "deleting unused instances on Podium failed", error));
+  void deleteUnusedInstances();
+  core.gateways.onGone(deleteUnusedInstances);
   const { identity = null } = core;
   const notice = identity === null ? null : await (await import("./own-accounts.ts")).startAccounts(identity, core, services, parts);
   const sweep = async () => {
@@ -135,8 +136,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       await services.search.close();
       await services.denials.close();
       if (core.cluster !== null) await unlessFenced(parts.directory.releaseResting(0));
-      await core.cluster?.leave();
+      // A gateway that has left sends no requests to Podium.
       const agents = [core.catalogue.close(), core.podium?.records.close()];
+      if (core.cluster !== null) await unlessFenced(Promise.all(agents));
+      await core.cluster?.leave();
       await Promise.all([core.storage.close(), identity?.close(), services.configStore.close(), ...agents]);
       await core.tracing.close();
     },

@@ -45,6 +45,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     // After the other listeners, which end the agents.
     queueMicrotask(() => process.exit(EXIT_RESTART));
   });
+  if (cluster !== null) (await import("../cluster/guard/guard-agents.ts")).guardAgents(cluster, log);
   const identity = await identityFor(config, log);
   const verifier = identity ?? (await verifierFor(config, log));
   const app = await startApp({
@@ -61,7 +62,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     metrics,
     log,
   }).catch(startupFailed);
-  endOnSignals(app, log);
+  endOnSignals(app, log, cluster !== null);
   await recordProcess(config.dataDir).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
@@ -75,10 +76,10 @@ async function configuredRooms({ roomsFile }: Config): Promise<RoomsFile> {
   return roomsFile === null ? {} : (await import("../rooms/rooms-file.ts")).readRoomsFile(roomsFile);
 }
 
-async function podiumOf({ podium, dataDir }: Config): Promise<Podium | null> {
+async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | null> {
   if (podium === null) return null;
   const runtime = await import("../agents/podium/podium.ts");
-  return new runtime.Podium(podium, dataDir);
+  return new runtime.Podium(podium, cluster?.filesDir ?? dataDir, { isShared: cluster !== null });
 }
 
 /** Offers the models of a local Ollama server as soon as it answers. */
@@ -121,7 +122,7 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 
-function endOnSignals(app: App, log: Logger): void {
+function endOnSignals(app: App, log: Logger, isCluster: boolean): void {
   let ending = false;
   const end = async (signal?: NodeJS.Signals) => {
     // A second signal forces an immediate exit.
@@ -130,6 +131,7 @@ function endOnSignals(app: App, log: Logger): void {
     const isRestart = signal === "SIGUSR2";
     const exit = isRestart ? startAgain : () => process.exit(0);
     log.info({ signal }, isRestart ? "restarting" : "shutting down");
+    if (isRestart && isCluster) log.warn("running turns end, because agents do not outlive a gateway of a cluster; drain it to keep them");
     setTimeout(exit, LIMITS.shutdownTime - SHUTDOWN_MARGIN_MS).unref();
     const reason = isRestart ? "The gateway restarts." : "The gateway shuts down.";
     await app.close(reason, isRestart).catch((error: unknown) => log.error({ error }, "shutdown failed"));

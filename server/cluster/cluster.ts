@@ -73,6 +73,7 @@ export class Cluster implements Gateways {
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #finishers: (() => Promise<void>)[] = [];
   #isDraining = false;
+  readonly #beforeLeaving: (() => Promise<void>)[] = [];
   #isClosed = false;
 
   constructor(parts: ClusterParts) {
@@ -119,6 +120,11 @@ export class Cluster implements Gateways {
   /** Calls a listener when this gateway must end its agents and exit: others may have its sessions. */
   onFenced(listener: (reason: string, error?: unknown) => void): void {
     this.fence.onClose(listener);
+  }
+
+  /** Calls a listener, and waits for it, before this gateway leaves by itself. */
+  onLeaving(listener: () => Promise<void>): void {
+    this.#beforeLeaving.push(listener);
   }
 
   /** Runs a function at intervals until the gateway leaves. @param failure message for the log */
@@ -213,6 +219,7 @@ export class Cluster implements Gateways {
   async leave(): Promise<void> {
     this.adoption.stop();
     this.#isClosed = true;
+    await Promise.all(this.#beforeLeaving.map((listener) => listener()));
     this.changes.close();
     await this.membership.leave();
     this.#disconnect();

@@ -17,6 +17,7 @@ import { Database } from "./database/database.ts";
 import { migrate } from "./database/schema.ts";
 import { Fence } from "./fence.ts";
 import { checkFilesFolder } from "./files-folder.ts";
+import { killProcessesOf } from "./guard/guarded-processes.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { SharedStorage } from "./shared-storage.ts";
@@ -82,6 +83,10 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
 /** Declares the last gateway of this data folder gone without waiting: the lock of the folder proves that its process has ended. */
 async function succeedFormer(membership: Membership, path: string, id: string): Promise<void> {
   const former = await readFile(path, "utf8").catch(nullIfMissing);
-  if (former !== null) await membership.succeed(former.trim());
+  if (former !== null) {
+    // Its guard may have been killed with it.
+    killProcessesOf(former.trim());
+    await membership.succeed(former.trim());
+  }
   await writeFile(path, `${id}\n`);
 }

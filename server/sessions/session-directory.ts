@@ -437,7 +437,8 @@ export class SessionDirectory {
     isNew: boolean,
   ): SessionRuntime {
     const { storage, catalogue, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
-    const entry = catalogue.outliving(record.agentType);
+    // In a cluster, agents end with their gateway, because another one takes its sessions over.
+    const entry = this.#options.owners === undefined ? catalogue.outliving(record.agentType) : null;
     const warn = (message: string, error: unknown) => this.#options.warn(tenantId, record.id, message, error);
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns });
     const runtime = new SessionRuntime({

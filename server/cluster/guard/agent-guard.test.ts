@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -18,15 +19,15 @@ const FAMILY = "sleep 100 & echo $!; (setsid sleep 100 & echo $!); env -i setsid
 function install(options: Partial<AgentGuardOptions> = {}) {
   const logged: string[] = [];
   const write = (...parts: unknown[]) => void logged.push(String(parts.at(-1)));
-  const guard = new AgentGuard({ takeoverMs: HOUR, log: { info: write, warn: write, error: write }, ...options });
+  const guard = new AgentGuard({ id: randomUUID(), takeoverMs: HOUR, log: { info: write, warn: write, error: write }, ...options });
   installWorkGuard(guard);
   onTestFinished(async () => {
     installWorkGuard(null);
     await guard.end();
   });
-  const confirm = () => guard.confirm(performance.now() + HOUR);
+  const confirm = () => guard.permit(performance.now() + HOUR);
   confirm();
-  return { guard, logged, confirm, expire: () => guard.confirm(performance.now() - (HOUR * 2) / 3) };
+  return { guard, logged, confirm, expire: () => guard.permit(performance.now()) };
 }
 
 const run = (command: string) => ProcessGroup.start({ command, args: [], cwd: "/", env: minimalEnvironment(process.env), shell: true });
@@ -40,14 +41,14 @@ async function startFamily(): Promise<number[]> {
 
 describe.runIf(process.platform === "linux")("the guard of agents", () => {
   test("holds all processes of an agent and no other, lets them continue with the next beat, and ends them", async () => {
-    const { guard, confirm, expire } = install();
+    const { guard, confirm } = install();
     const bystander = spawn("sleep", ["100"]);
     onTestFinished(() => void bystander.kill());
     const pids = await startFamily();
-    guard.confirm(performance.now() - HOUR * 0.6);
     expect(guard.isHeld).toBe(false);
-    expire();
+    guard.permit(performance.now() + 200);
     await untilAll(pids, "held");
+    expect(guard.isHeld).toBe(true);
     expect(await stateOf(bystander.pid as number)).toBe("running");
     confirm();
     await untilAll(pids, "running");

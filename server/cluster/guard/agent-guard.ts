@@ -1,5 +1,4 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
@@ -16,7 +15,9 @@ const START_MS = 30_000;
 const LONGEST_CHECK_MS = 100;
 
 export interface AgentGuardOptions {
-  /** Time after a confirmed beat before which no other gateway takes over, in ms. Work is held after two thirds of it. */
+  /** ID of the gateway. It marks the processes. */
+  readonly id: string;
+  /** Time after a confirmed beat before which no other gateway takes over, in ms. */
   readonly takeoverMs: number;
   /** Time after which held processes are killed, in ms. A hundred times `takeoverMs` by default. */
   readonly killAfterMs?: number;
@@ -42,8 +43,7 @@ export class AgentGuard implements WorkGuard {
   /** Cancels the timeout for the answer of the guard process; null if no answer is due. */
   #stopWaiting: (() => void) | null = null;
 
-  constructor({ takeoverMs, killAfterMs = 100 * takeoverMs, log }: AgentGuardOptions) {
-    const marker = randomUUID();
+  constructor({ id: marker, takeoverMs, killAfterMs = 100 * takeoverMs, log }: AgentGuardOptions) {
     this.environment = { [MARKER]: marker };
     this.#log = log;
     this.#takeoverMs = takeoverMs;
@@ -64,9 +64,9 @@ export class AgentGuard implements WorkGuard {
     return this.#changed.promise;
   }
 
-  /** Extends the permit to work. @param sentAt `performance.now()` when the confirmed beat was sent */
-  confirm(sentAt: number): void {
-    this.#until = deadlineAt(sentAt + (this.#takeoverMs * 2) / 3);
+  /** Lets work run until a time of `performance.now()`. Call it after each confirmed beat. */
+  permit(until: number): void {
+    this.#until = deadlineAt(until);
     const child = this.#kept?.child ?? null;
     if (child !== null) this.#sendPermit(child);
     this.#wake();

@@ -59,6 +59,11 @@ export class GuardedProcesses {
   }
 }
 
+/** Kills what a gateway that is gone has left on this machine. */
+export function killProcessesOf(gatewayId: string): void {
+  new GuardedProcesses(gatewayId).kill();
+}
+
 /** Lists all processes. Each guarded group has a session of the same ID, which also contains the jobs of its shells. */
 function processTable(): { id: number; parent: number; session: number }[] {
   if (process.platform !== "linux") return [];
