@@ -49,6 +49,7 @@ function problemsOf(env: Env): readonly string[] {
 
 test("an empty environment starts dev mode on a loopback address", () => {
   expect(readConfig({})).toEqual({
+    cluster: null,
     creditGrants: "tenant",
     drainTime: 600_000,
     drainDelay: 3000,

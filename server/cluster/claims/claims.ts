@@ -9,7 +9,7 @@ import type { Fence } from "../fence.ts";
 export const LOCK = "lock";
 
 /** Writes nothing if another gateway is the owner. Parameters: gateway, key, tenant, serial. */
-const CLAIM: Prepared = {
+export const CLAIM: Prepared = {
   name: "claim",
   text: `
     WITH ${WRITER},
@@ -26,12 +26,12 @@ const CLAIM: Prepared = {
       (SELECT id FROM known WHERE NOT gone) AS id, (SELECT address FROM known WHERE NOT gone) AS address`,
 };
 
-const RELEASE: Prepared = {
+export const RELEASE: Prepared = {
   name: "release",
   text: `WITH ${WRITER} DELETE FROM claims USING writer WHERE key = $2 AND owner = $1 AND serial = $3`,
 };
 
-interface ClaimRow {
+export interface ClaimRow {
   isTaken: boolean;
   isMember: boolean;
   id: string | null;

@@ -63,7 +63,7 @@ test("a data folder goes into a cluster and back with its events, epochs, turns,
   const exported = await eventsOf(back, id, epoch);
   expect(exported.events).toEqual(client.eventsOf(id));
   expect(await exported.client.request(again, "ack")).toMatchObject({ turnId, duplicate: true });
-  const members = (await (await back.request("GET", "/api/v1/members", { token: "acme~ada" })).text()).match(/"userId":"\w+"/g);
+  const members = JSON.stringify(await exported.client.ask({ type: "manage_members", action: "list" })).match(/"userId":"\w+"/g);
   expect(members?.sort()).toEqual(['"userId":"ada"', '"userId":"cy"']);
   const files = new Layout(move.dataDir).workspace(id);
   expect([await readFile(join(files, "session.db"), "utf8"), await readlink(join(files, "link"))]).toEqual(["mine", "../outside"]);

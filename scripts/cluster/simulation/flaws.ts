@@ -1,0 +1,13 @@
+/** Mistakes that the simulation must find, with what each does. */
+export const FLAWS = {
+  "no fence": "an append does not check that its gateway is a member",
+  "blind accusation": "an accusation does not name the last beat, and succeeds after a newer one",
+  "hold from the answer": "agents may work from the time at which a beat was answered, not sent",
+  "no guard": "a frozen gateway's agents go on working",
+  "no steadiness": "time in which the database was away counts as silence of the others",
+  "read before the claim": "the next owner reads the log before it has the claim",
+  "release without serial": "a release that arrives late removes a newer claim",
+  "new number for a repetition": "an append whose answer was lost is sent again with the next number",
+} as const;
+
+export type Flaw = keyof typeof FLAWS;

@@ -1,0 +1,71 @@
+import { randomUUID } from "node:crypto";
+import { expect, onTestFinished, test } from "vitest";
+import { Random } from "../../../concordance/simulation/random.ts";
+import { SECTION } from "../../../log/journal-format.ts";
+import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/claims.ts";
+import { Database, violates } from "../../../server/cluster/database/database.ts";
+import { migrate } from "../../../server/cluster/database/schema.ts";
+import { joinPayloads, writeTick } from "../../../server/cluster/logs/log-table.ts";
+import { BEAT, DECLARE_GONE, JOIN } from "../../../server/cluster/membership/statements.ts";
+import type { Beat } from "../../../server/cluster/membership/watch.ts";
+import { startTestCluster } from "../../../server/cluster/testing/test-cluster.ts";
+import { ModelDatabase } from "./model-database.ts";
+
+test("the model of the simulation answers random statements as PostgreSQL does", async () => {
+  const database = new Database({ url: (await startTestCluster()).databaseUrl, name: "test", connections: 1 });
+  onTestFinished(() => database.close());
+  await migrate(database);
+  const { query } = database;
+  const model = new ModelDatabase();
+  const random = new Random(1);
+  const gateways: string[] = [];
+  const logs = [randomUUID(), randomUUID(), randomUUID()];
+  const counts = (beats: readonly Beat[]) => Object.fromEntries(beats.map(({ id, count }) => [id, count]));
+  /** Each returns the answers of PostgreSQL and of the model. */
+  const statements: Record<string, (id: string, key: string) => Promise<[unknown, unknown]>> = {
+    async beat(id) {
+      const [rows, beats] = [await query<Beat>(BEAT, [id, 0]), model.beat(id)];
+      return [rows.length === 0 ? null : counts(rows.filter((row) => row.id !== id)), beats && counts(beats)];
+    },
+    async declareGone(id) {
+      const count = (model.beats.get(id)?.count ?? 0) - random.below(8);
+      return [(await query(DECLARE_GONE, [id, count, null])).length > 0, model.declareGone(id, count)];
+    },
+    async claim(id, key) {
+      const serial = random.below(3);
+      const [row] = await query<ClaimRow>(CLAIM, [id, key, "acme", serial]);
+      const { isMember, isTaken, id: owner } = row as ClaimRow;
+      const own = isTaken ? "taken" : "again";
+      return [isMember ? (owner ? { owner } : own) : "fenced", model.claim(id, key, serial)];
+    },
+    async release(id, key) {
+      const serial = random.below(3);
+      await query(RELEASE, [id, key, serial]);
+      model.release(id, key, serial);
+      return [(await query("SELECT owner, serial FROM claims WHERE key = $1", [key]))[0], model.claims.get(key)];
+    },
+    async append(id, logId) {
+      const [number, isRepeated] = [model.lastNumber(logId) + random.below(2) || 1, random.chance(0.5)];
+      const section = { kind: SECTION.turn, tenantId: "acme", logId, number, firstSeq: 0, payload: Buffer.from("text") };
+      const written = await writeTick(query, { gateway: id, ...joinPayloads([section]), removed: [] }, 0, null, isRepeated).then(
+        ([writer]) => (writer?.count === 1 ? "stored" : "fenced"),
+        (error: unknown) => (violates(error, "log_pkey") ? "taken" : error),
+      );
+      return [written, model.append(id, logId, number, "text", isRepeated)];
+    },
+  };
+  const outcomes = new Set<unknown>();
+  for (let step = 0; step < 600; step++) {
+    if (model.beats.size < 3) {
+      const id = randomUUID();
+      gateways.push(id);
+      model.join(id, 6000);
+      await query(JOIN, [id, "http://127.0.0.1:1", "0", 6000]);
+    }
+    const [name, statement] = random.pick(Object.entries(statements));
+    const [real, modelled] = await statement(random.pick([...model.beats.keys(), random.pick(gateways)]), random.pick(logs));
+    expect(real, `step ${step}: ${name}`).toEqual(modelled);
+    if (typeof real === "string") outcomes.add(`${name} ${real}`);
+  }
+  expect([...outcomes].sort()).toEqual(["append fenced", "append stored", "append taken", "claim again", "claim fenced", "claim taken"]);
+});

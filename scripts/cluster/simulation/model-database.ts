@@ -1,0 +1,68 @@
+import type { Beat } from "../../../server/cluster/membership/watch.ts";
+import type { Flaw } from "./flaws.ts";
+
+/** Result of a claim: `taken`, `fenced`, `again`, or the ID of the owner. */
+export type ClaimResult = "taken" | "fenced" | "again" | { readonly owner: string };
+
+/** The statements of the cluster as functions. A test compares them with those of PostgreSQL. */
+export class ModelDatabase {
+  /** Of the gateways that are not gone. */
+  readonly beats = new Map<string, Beat>();
+  readonly claims = new Map<string, { readonly owner: string; readonly serial: number }>();
+  /** Sections of each log, by their number. */
+  readonly logs = new Map<string, Map<number, string>>();
+  readonly #flaw: Flaw | null;
+
+  constructor(flaw: Flaw | null = null) {
+    this.#flaw = flaw;
+  }
+
+  join(id: string, takeoverMs: number): void {
+    this.beats.set(id, { id, count: 0, takeoverMs });
+  }
+
+  /** Returns the beats of the others; null if the gateway is gone. */
+  beat(id: string): Beat[] | null {
+    const last = this.beats.get(id);
+    if (last === undefined) return null;
+    this.beats.set(id, { ...last, count: last.count + 1 });
+    return [...this.beats.values()].filter((beat) => beat.id !== id);
+  }
+
+  declareGone(id: string, count: number): boolean {
+    return (this.beats.get(id)?.count === count || this.#flaw === "blind accusation") && this.beats.delete(id);
+  }
+
+  claim(id: string, key: string, serial: number): ClaimResult {
+    if (!this.beats.has(id)) return "fenced";
+    const known = this.claims.get(key);
+    if (known !== undefined && known.owner !== id && this.beats.has(known.owner)) return { owner: known.owner };
+    if (known?.owner === id && known.serial > serial) return "again";
+    this.claims.set(key, { owner: id, serial });
+    return "taken";
+  }
+
+  release(id: string, key: string, serial: number): void {
+    const known = this.claims.get(key);
+    if (this.beats.has(id) && known?.owner === id && (known.serial === serial || this.#flaw === "release without serial")) this.claims.delete(key);
+  }
+
+  /** Returns the keys of the claims of gateways that are gone. */
+  orphans(): string[] {
+    return [...this.claims].flatMap(([key, { owner }]) => (this.beats.has(owner) ? [] : key));
+  }
+
+  /** @param isRepeated whether a number that is taken is no error */
+  append(id: string, logId: string, number: number, text: string, isRepeated: boolean): "stored" | "fenced" | "taken" {
+    if (!this.beats.has(id) && this.#flaw !== "no fence") return "fenced";
+    const log = this.logs.get(logId) ?? new Map<number, string>();
+    this.logs.set(logId, log);
+    if (log.has(number)) return isRepeated ? "stored" : "taken";
+    log.set(number, text);
+    return "stored";
+  }
+
+  lastNumber(logId: string): number {
+    return this.logs.get(logId)?.size ?? 0;
+  }
+}
