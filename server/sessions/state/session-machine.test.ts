@@ -1,61 +1,22 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import { LIVE_SESSION_STATUS, SESSION_STATUS_MOVES } from "../../../generated/gateway/state-machines.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
-import { checkEnds } from "../testing/check-ends.ts";
-import { trackTurn } from "./open-turn.ts";
-import { type Input, resume, step } from "./session-machine.ts";
-import { endForkedTurn, recover } from "./session-recovery.ts";
-import { type Effect, initialState, type SessionState } from "./session-state.ts";
+import {
+  accepted,
+  activate,
+  activated,
+  activityStarted,
+  complete,
+  flooding,
+  permission,
+  play,
+  question,
+  running,
+  settings,
+  TURN_ENDS,
+} from "../testing/machine-inputs.ts";
+import type { Input } from "./session-machine.ts";
+import { initialState } from "./session-state.ts";
 import { controlRejection, turnRejection } from "./turn-admission.ts";
-
-const turn = (id: string, position: number, interrupts = false): AcceptedTurn => ({
-  turnId: id,
-  text: `text of ${id}`,
-  userId: "ada",
-  position,
-  ...(interrupts ? { interrupts } : {}),
-});
-
-/** Applies inputs one after the other, and collects all events and effects. */
-function play(inputs: readonly Input[], start: SessionState = initialState()) {
-  let state = start;
-  const events: DurableEventBody[] = [];
-  const effects: Effect[] = [];
-  for (const [index, input] of inputs.entries()) {
-    const next = step(state, input, 1000 + index);
-    state = next.state;
-    events.push(...next.events);
-    effects.push(...next.effects);
-  }
-  return { state, events, effects, types: events.map(({ type }) => type) };
-}
-
-const TURN_ENDS = new Set(["turn_complete", "turn_stopped", "turn_error"]);
-const accepted = (id: string, position = 1, interrupts = false): Input => ({ kind: "accepted", turn: turn(id, position, interrupts) });
-const complete: Extract<Input, { kind: "finished" }>["outcome"] = { kind: "complete", stopReason: "end_turn" };
-const running: Input[] = [accepted("t1"), { kind: "activated" }];
-const question: Extract<Input, { kind: "ask" }> = {
-  kind: "ask",
-  turnId: "t1",
-  request: { type: "question_requested", turnId: "t1", requestId: "q1", question: "Which one?" },
-};
-const permission: Extract<Input, { kind: "ask" }> = {
-  kind: "ask",
-  turnId: "t1",
-  request: {
-    type: "permission_requested",
-    turnId: "t1",
-    requestId: "p1",
-    title: "Run it?",
-    options: [
-      { optionId: "yes", name: "Yes", kind: "allow_once" },
-      { optionId: "no", name: "No", kind: "reject_once" },
-    ],
-  },
-};
 
 test("a turn starts before its agent is activated, and is prompted when the agent is ready", () => {
   const { types, effects, state } = play(running);
@@ -233,13 +194,6 @@ test("a silent agent is killed and the turn fails", () => {
   expect(effects.at(-1)?.kind).toBe("kill");
 });
 
-const settings = (currentModeId: string) => ({
-  modes: { currentModeId, available: [{ modeId: "ask", name: "Ask" }] },
-  options: [{ optionId: "loud", name: "Loud", kind: "boolean" as const, value: true }],
-});
-const activate: Input = { kind: "activate" };
-const activated: Input = { kind: "activated" };
-
 test("an agent is started without a turn, and becomes idle", () => {
   const { types, effects, state } = play([activate, activated]);
   expect(types).toEqual(["session_state", "session_state"]);
@@ -358,8 +312,6 @@ test.each([
   expect(play(told, state).events).toEqual([]);
 });
 
-const flooding: Input = { kind: "failed", turnId: null, code: "AGENT_FAILED", message: "It floods." };
-
 test("an agent that exceeds a limit outside of turns is killed, and the next turn starts another one", () => {
   const { effects, state } = play([activate, activated, flooding, accepted("t1")]);
   expect(effects.at(-1)).toEqual({ kind: "kill" });
@@ -455,95 +407,6 @@ test("a shutdown gives the agent time to end the turn, and records the outcome",
   }
 });
 
-/** A turn with an unfinished step of every kind. */
-const busyTurn = {
-  turnId: "t1",
-  text: "so far",
-  work: { toolCalls: ["c1"], terminals: ["x1"], thought: "hm" },
-  requests: [question.request, permission.request],
-};
-const allEndings = [
-  { type: "question_answered", turnId: "t1", requestId: "q1", dismissed: true, userId: "system" },
-  { type: "approval_resolved", turnId: "t1", requestId: "p1", approved: false, userId: "system" },
-  { type: "thinking.complete", turnId: "t1", text: "hm" },
-  { type: "terminal.complete", turnId: "t1", terminalId: "x1" },
-  { type: "tool_error", turnId: "t1", toolCallId: "c1" },
-];
-
-test("after a restart, unfinished steps are ended, the interrupted turn has failed, and queued turns run", () => {
-  const found = { ...initialState("waiting", [turn("t2", 2)]) };
-  const recovered = recover(found, busyTurn);
-  expect(recovered.events).toMatchObject([
-    ...allEndings,
-    {
-      type: "turn_error",
-      turnId: "t1",
-      code: "GATEWAY_RESTARTED",
-      message: "The gateway was restarted while the turn ran.",
-      retryable: true,
-    },
-    { type: "session_state", status: "inactive", previous: "waiting", reason: "gateway_restarted" },
-  ]);
-  expect(resume(recovered.state, 1).events[0]).toMatchObject({ type: "turn_started", turnId: "t2" });
-});
-
-test.each(["inactive", "error"] as const)("a restart changes nothing about a session that is %s", (status) => {
-  expect(recover(initialState(status), null).events).toEqual([]);
-});
-
-test("endForkedTurn changes the status only as the spec allows", () => {
-  for (const status of Object.keys(SESSION_STATUS_MOVES) as (keyof typeof SESSION_STATUS_MOVES)[]) {
-    const { state, events } = endForkedTurn(initialState(status), busyTurn);
-    expect(events.slice(0, 6)).toMatchObject([...allEndings, { type: "turn_stopped", partialText: "so far" }]);
-    expect(LIVE_SESSION_STATUS.has(state.status)).toBe(false);
-    checkMoves(status, events);
-  }
-});
-
-const use = (event: DurableEventBody & { turnId: string }): Input => ({ kind: "update", event }) as Input;
-const openWork = [
-  use({ type: "tool_call_start", turnId: "t1", toolCallId: "c1", toolName: "read" }),
-  use({ type: "terminal.stream", turnId: "t1", terminalId: "x1", stream: "stdout", data: "." }),
-  use({ type: "thinking.start", turnId: "t1" }),
-  use({ type: "thinking.progress", turnId: "t1", text: "h" }),
-  use({ type: "thinking.progress", turnId: "t1", text: "m" }),
-  question,
-  permission,
-];
-
-test.each<[string, Input[]]>([
-  ["completes", [{ kind: "finished", turnId: "t1", outcome: complete }]],
-  [
-    "is stopped",
-    [
-      { kind: "stop", userId: "bob" },
-      { kind: "stop_timed_out", turnId: "t1" },
-    ],
-  ],
-  ["fails", [{ kind: "failed", turnId: "t1", code: "UPSTREAM_TIMEOUT", message: "Silent." }]],
-  ["loses its agent", [{ kind: "agent_exited", failure: null }]],
-  ["is archived", [{ kind: "close", reason: "archived" }]],
-  ["is deleted", [{ kind: "close", reason: "deleted" }]],
-  [
-    "is shut down",
-    [
-      { kind: "close", reason: "shutdown" },
-      { kind: "agent_exited", failure: null },
-    ],
-  ],
-])("when a turn %s, its unfinished steps are ended first", (_name, ending) => {
-  const { events } = play([...running, ...openWork, ...ending]);
-  const end = events.findIndex(({ type }) => TURN_ENDS.has(type));
-  for (const expected of allEndings) {
-    const found = events.filter((event) => event.type === expected.type);
-    // Stopping a turn has already dismissed its requests.
-    expect(found).toMatchObject([{ ...expected, ...("userId" in expected ? { userId: expect.any(String) } : {}) }]);
-    expect(events.indexOf(found[0] as DurableEventBody)).toBeLessThan(end);
-  }
-});
-
-const activityStarted: Input = { kind: "unprompted_activity", turnId: "own" };
-
 test("activity without a prompt starts a turn, which ends when another turn is queued", () => {
   const { events, effects, state } = play([activate, activated, activityStarted, accepted("t1")]);
   expect(events).toContainEqual({ type: "turn_started", turnId: "own", text: "", userId: "system", startedBy: "agent" });
@@ -586,143 +449,4 @@ test("only a running turn can be stopped or steered", () => {
   expect(controlRejection(initialState())).toBe("NO_ACTIVE_TURN");
   expect(controlRejection(play(running).state)).toBeNull();
   expect(controlRejection(play([...running, { kind: "stop", userId: "bob" }]).state)).toBe("NO_ACTIVE_TURN");
-});
-
-/** Checks that every change of the status is allowed by the spec. */
-function checkMoves(start: SessionState["status"], events: readonly DurableEventBody[]): void {
-  let status = start;
-  for (const event of events) {
-    if (event.type !== "session_state") continue;
-    expect(event.previous).toBe(status);
-    expect(SESSION_STATUS_MOVES[event.previous]).toContain(event.status);
-    status = event.status;
-  }
-}
-
-/** Checks that the agent is started as often as the status becomes `activating`. */
-function checkStarts(events: readonly DurableEventBody[], effects: readonly Effect[]): void {
-  const starts = events.filter((event) => event.type === "session_state" && event.status === "activating");
-  const numbers = effects.flatMap((effect) => (effect.kind === "activate" ? [effect.activation] : []));
-  expect(numbers).toEqual(starts.map((_, index) => index + 1));
-}
-
-const ids = fc.constantFrom("t1", "t2", "t3", "t4", "t5");
-const requestIds = fc.constantFrom("r1", "r2", "r3");
-const workIds = fc.constantFrom("w1", "w2", "w3");
-const work: fc.Arbitrary<DurableEventBody & { turnId: string }> = fc.oneof(
-  fc.record({ type: fc.constant("tool_call_start" as const), turnId: ids, toolCallId: workIds, toolName: fc.constant("read") }),
-  fc.record({ type: fc.constant("tool_result" as const), turnId: ids, toolCallId: workIds, output: fc.constant(null) }),
-  fc.record({ type: fc.constant("tool_error" as const), turnId: ids, toolCallId: workIds, message: fc.string() }),
-  fc.record({
-    type: fc.constant("terminal.stream" as const),
-    turnId: ids,
-    terminalId: workIds,
-    stream: fc.constant("stdout" as const),
-    data: fc.string(),
-  }),
-  fc.record({ type: fc.constant("terminal.complete" as const), turnId: ids, terminalId: workIds }),
-  fc.record({ type: fc.constant("thinking.start" as const), turnId: ids }),
-  fc.record({ type: fc.constant("thinking.progress" as const), turnId: ids, text: fc.string() }),
-  fc.record({ type: fc.constant("thinking.complete" as const), turnId: ids, text: fc.string() }),
-);
-const failure = fc.constantFrom({ code: "AGENT_FAILED", message: "It crashed." } as const, null);
-const inputs: fc.Arbitrary<Input> = fc.oneof(
-  fc.record({ kind: fc.constant("activated" as const) }),
-  fc.record({ kind: fc.constant("activation_failed" as const), code: fc.constant("AGENT_UNAVAILABLE" as const), message: fc.string() }),
-  fc.record({
-    kind: fc.constant("update" as const),
-    event: fc.record({ type: fc.constant("text_delta" as const), turnId: ids, text: fc.string() }),
-  }),
-  work.map(use),
-  fc
-    .tuple(ids, requestIds)
-    .map(
-      ([turnId, requestId]): Input => ({ kind: "ask", turnId, request: { type: "question_requested", turnId, requestId, question: "?" } }),
-    ),
-  fc.record({
-    kind: fc.constant("answer" as const),
-    requestId: requestIds,
-    answer: fc.record({ dismissed: fc.boolean() }),
-    userId: fc.constant("bob"),
-  }),
-  fc.record({ kind: fc.constant("steer" as const), content: fc.string(), userId: fc.constant("bob") }),
-  fc.record({ kind: fc.constant("stop" as const), userId: fc.constant("bob") }),
-  fc.record({ kind: fc.constant("withdraw" as const), turnId: ids, userId: fc.constant("bob") }),
-  fc.record({
-    kind: fc.constant("change_turn" as const),
-    turnId: ids,
-    change: fc.record({ text: fc.string(), position: fc.integer({ min: 1, max: 9 }) }, { requiredKeys: [] }),
-    userId: fc.constant("bob"),
-  }),
-  fc.record({ kind: fc.constant("stop_timed_out" as const), turnId: ids }),
-  fc.record({ kind: fc.constant("finished" as const), turnId: ids, outcome: fc.constantFrom(complete, { kind: "cancelled" as const }) }),
-  fc.record({ kind: fc.constant("failed" as const), turnId: ids, code: fc.constant("UPSTREAM_TIMEOUT" as const), message: fc.string() }),
-  fc.uuid().map((turnId): Input => ({ kind: "unprompted_activity", turnId })),
-  fc.constant(flooding),
-  fc.record({ kind: fc.constant("agent_exited" as const), failure }),
-  fc.record({ kind: fc.constant("idle" as const) }),
-  fc.constant(activate),
-  fc.constantFrom("ask", "auto").map((modeId): Input => ({ kind: "settings", settings: settings(modeId) })),
-  fc.constantFrom("a", "b").map((name): Input => ({ kind: "commands", commands: [{ name, description: "" }] })),
-);
-
-test("for every prefix of a log, recovering and forking it end all unfinished steps", () => {
-  const script = fc.array(fc.oneof({ weight: 1, arbitrary: fc.constant(null) }, { weight: 6, arbitrary: inputs }), { maxLength: 60 });
-  fc.assert(
-    fc.property(script, fc.nat(), (steps, place) => {
-      let number = 0;
-      const all = play(steps.map((input) => input ?? accepted(`t${++number}`, number))).events;
-      const events = all.slice(0, place % (all.length + 1));
-      const status = events.findLast((event) => event.type === "session_state")?.status ?? "inactive";
-      const open = events.reduce(trackTurn, null);
-      for (const end of [recover, endForkedTurn]) checkEnds([...events, ...end(initialState(status), open).events]);
-    }),
-    { numRuns: 500 },
-  );
-});
-
-test("for any sequence of inputs, the status changes as the spec allows, and turns start and end exactly once without overlapping", () => {
-  const script = fc.array(
-    fc.oneof({ weight: 1, arbitrary: fc.boolean().map((interrupts) => ({ interrupts })) }, { weight: 4, arbitrary: inputs }),
-    {
-      maxLength: 80,
-    },
-  );
-  fc.assert(
-    fc.property(script, fc.constantFrom("archived" as const, "deleted" as const, "shutdown" as const), (steps, reason) => {
-      let number = 0;
-      const fed = steps.map((input): Input => {
-        if (!("interrupts" in input)) return input;
-        number++;
-        return accepted(`t${number}`, input.interrupts ? number - 1000 : number, input.interrupts);
-      });
-      const { state, events, effects } = play([...fed, { kind: "close", reason }, { kind: "agent_exited", failure: null }]);
-      checkMoves("inactive", events);
-      checkStarts(events, effects);
-      checkEnds(events);
-      let open: string | null = null;
-      const seen = new Set<string>();
-      for (const event of events) {
-        if (event.type === "turn_started") {
-          expect(open).toBeNull();
-          expect(seen).not.toContain(event.turnId);
-          open = event.turnId;
-          seen.add(event.turnId);
-        } else if (TURN_ENDS.has(event.type)) {
-          expect("turnId" in event && event.turnId).toBe(open);
-          open = null;
-        } else if ("turnId" in event) {
-          // No event of a turn precedes its start or follows its end.
-          expect(event.type === "steered" || event.turnId === open || !seen.has(String(event.turnId))).toBe(true);
-        }
-      }
-      expect(open).toBeNull();
-      expect(state.active).toBeNull();
-      expect(state.requests.size).toBe(0);
-      expect(LIVE_SESSION_STATUS.has(state.status)).toBe(false);
-      const own = events.filter((event) => event.type === "turn_started" && event.startedBy === "agent").length;
-      expect(seen.size - own + state.queue.length + state.withdrawn.length).toBe(number);
-    }),
-    { numRuns: 2000 },
-  );
 });
