@@ -79,7 +79,7 @@ test("the example of each command is a valid command line of it", async () => {
   const cwd = await temporaryFolder();
   const program = `diminuendo() { printf '%s\\n' "$@"; }; source() { cat "$1"; }; ID=${ID}`;
   for (const { name, example } of COMMANDS) {
-    const words = execFileSync("bash", ["-c", `${program}; ${example}`], { encoding: "utf8", cwd })
+    const words = execFileSync("bash", ["--norc", "-c", `${program}; ${example}`], { encoding: "utf8", cwd })
       .trimEnd()
       .split("\n");
     expect(words.splice(0, name.split(" ").length).join(" ")).toBe(name);

@@ -75,17 +75,29 @@ test("every link of every page leads somewhere, down to the heading", async () =
     texts.set(path, found);
     return found;
   };
+  const idsByPath = new Map<string, string[]>();
+  const idsOf = async (path: string) => {
+    const found = idsByPath.get(path) ?? [...(await read(path)).matchAll(/ id="([^"]+)"/g)].map(([, id = ""]) => id);
+    idsByPath.set(path, found);
+    return found;
+  };
+  const statuses = new Map<string, number>();
+  const statusOf = async (path: string) => {
+    const found = statuses.get(path) ?? (await gateway.request("GET", path)).status;
+    statuses.set(path, found);
+    return found;
+  };
   const broken: string[] = [];
   for (const page of PAGES) {
     const text = await read(page);
-    const ids = [...text.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id);
+    const ids = await idsOf(page);
     expect([page, ids.filter((id, at) => ids.indexOf(id) !== at)]).toEqual([page, []]);
     for (const [, href = ""] of text.matchAll(/(?:href|src)="(?!data:)([^"]+)"/g)) {
       const { pathname: target, hash } = new URL(href, `${gateway.url}${page}`);
       const fragment = hash === "" ? undefined : hash.slice(1);
       if (!target.startsWith("/docs")) broken.push(`${page}: ${href}`);
-      else if (!texts.has(target) && (await gateway.request("GET", target)).status !== 200) broken.push(`${page}: ${href}`);
-      else if (fragment !== undefined && !(await read(target)).includes(` id="${fragment}"`)) broken.push(`${page}: ${href}`);
+      else if ((await statusOf(target)) !== 200) broken.push(`${page}: ${href}`);
+      else if (fragment !== undefined && !(await idsOf(target)).includes(fragment)) broken.push(`${page}: ${href}`);
     }
   }
   expect(broken).toEqual([]);

@@ -14,7 +14,7 @@ const BASH = script("bash");
 function offered(...words: string[]): string[] {
   const line = ["diminuendo", ...words].map((word) => `'${word}'`).join(" ");
   const program = `${BASH}\nCOMP_WORDS=(${line}); COMP_CWORD=${words.length}; _diminuendo; printf '%s\\n' "\${COMPREPLY[@]}"`;
-  return execFileSync("bash", ["-c", program], { encoding: "utf8" }).trim().split("\n");
+  return execFileSync("bash", ["--norc", "-c", program], { encoding: "utf8" }).trim().split("\n");
 }
 
 test.each([

@@ -142,7 +142,7 @@ test("a reader that closes the pipe ends the command quietly", async () => {
   for (let count = 0; count < 20; count++) await (await joined.runTurn("long ".repeat(5000), { whenBusy: "queue" })).ended;
   const script = `"$NODE" "$DIMINUENDO" sessions export ${session.id} | head -c 4; echo " \${PIPESTATUS[0]}"`;
   const env = { ...process.env, NODE: process.execPath, DIMINUENDO, DIMINUENDO_URL: (await gateway()).url };
-  const { stdout, stderr } = await promisify(execFile)("bash", ["-c", script], { env });
+  const { stdout, stderr } = await promisify(execFile)("bash", ["--norc", "-c", script], { env });
   expect([stdout, stderr]).toEqual(["# Pi 141\n", ""]);
 });
 

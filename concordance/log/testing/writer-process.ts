@@ -20,7 +20,7 @@ export function startWriter(args: readonly string[], ulimit?: number): WriterPro
   const child =
     ulimit === undefined
       ? spawn(process.execPath, [program, ...args])
-      : spawn("bash", ["-c", `trap "" XFSZ; ulimit -f ${ulimit}; exec "$@"`, "bash", process.execPath, program, ...args]);
+      : spawn("bash", ["--norc", "-c", `trap "" XFSZ; ulimit -f ${ulimit}; exec "$@"`, "bash", process.execPath, program, ...args]);
   const lines: string[] = [];
   let waiting: { readonly count: number; readonly resolve: () => void }[] = [];
   const reader = createInterface({ input: child.stdout });

@@ -62,8 +62,8 @@ test("a decision that nobody makes in time counts as rejected", async () => {
   const { steps } = await automated.until("waiting", runId);
   expect(Date.parse(steps?.[0]?.decideUntil ?? "") - Date.parse(steps?.[0]?.startedAt ?? "")).toBe(3_600_000);
   passed = 3_600_001;
-  // Any change of the registry wakes the jobs, which read the clock.
-  await automated.create();
+  // A new job wakes the others, which read the clock.
+  await automated.run((await automated.create()).id);
   const ended = await automated.until("cancelled", runId);
   expect(ended.steps?.[0]).toMatchObject({ status: "rejected" });
   expect(ended.steps?.[0]).not.toHaveProperty("decidedBy");
