@@ -6,6 +6,33 @@ import { afterAll, onTestFinished } from "vitest";
 /** Names of the browser's executable in different distributions. */
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 
+/** Pages that Chromium loads for the address bar of each window, and a renderer in reserve. They take longer than a page of the console. */
+const UNUSED_FEATURES = [
+  "WebUIOmniboxPopup",
+  "WebUIOmniboxAimPopup",
+  "WebUIOmniboxFullPopup",
+  "PreloadTopChromeWebUI",
+  "SpareRendererForSitePerProcess",
+];
+/** Features that Playwright switches off. Chromium reads only the last list of its command line. */
+const DISTURBING_FEATURES = [
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsUpgrades",
+  "HttpsFirstBalancedModeAutoEnable",
+  "LensOverlay",
+  "MediaRouter",
+  "PaintHolding",
+  "ThirdPartyStoragePartitioning",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "OptimizationHints",
+  "NetworkTimeServiceQuerying",
+  "AimEnabled",
+  "PreconnectToSearch",
+];
+/** An emulated graphics processor is slower than none. */
+const FLAGS = ["--disable-gpu", `--disable-features=${[...UNUSED_FEATURES, ...DISTURBING_FEATURES].join(",")}`];
+
 /** Starts a headless browser. It ends with the test. */
 export async function startBrowser(): Promise<Browser> {
   const browser = await launch();
@@ -25,7 +52,7 @@ export function shareBrowser(): () => Promise<Browser> {
 
 function launch(): Promise<Browser> {
   // Chromium's sandbox does not run as root. The tests open only the project's own pages.
-  return chromium.launch({ executablePath: browserPath(), args: process.getuid?.() === 0 ? ["--no-sandbox"] : [] });
+  return chromium.launch({ executablePath: browserPath(), args: process.getuid?.() === 0 ? [...FLAGS, "--no-sandbox"] : FLAGS });
 }
 
 /** @throws Error if there is no browser. The test must then fail, not be skipped. */
