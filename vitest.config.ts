@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { glob } from "node:fs/promises";
 import { defaultExclude, defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { IN_SHARED_PROCESS } from "./scripts/test/shared-options.ts";
 
 const FOLDERS = "{server,identity,concordance,spec,scripts,clients,conformance,compatibility,log,rooms,text-files}";
 const QUICK = `${FOLDERS}/**/*.test.ts`;
@@ -11,9 +12,10 @@ const exclude = [...defaultExclude, "conformance/documents/**"];
 
 /**
  * Test files run one after the other in two processes, which load each module once. A file that changes its process (by mocks, fake
- * timers, environment variables, handlers or flags) or measures its memory gets one of its own.
+ * timers, environment variables, handlers or flags) or measures its memory gets one of its own. So does one that imports JSX, which
+ * only Vite can load.
  */
-const NEEDS_OWN_PROCESS = /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString/;
+const NEEDS_OWN_PROCESS = /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|\.tsx";/;
 const isolated: string[] = [];
 for await (const path of glob(QUICK, { exclude: ["**/node_modules/**"] })) {
   if (NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8"))) isolated.push(path);
@@ -25,6 +27,8 @@ const SLOWEST = [
   "concordance/e2e/durability.long-test.ts",
   "concordance/differential/differential.long-test.ts",
 ];
+
+const LONG_TIMEOUTS = { testTimeout: 600_000, hookTimeout: 600_000 };
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -48,10 +52,10 @@ export default defineConfig({
     maxWorkers: 2,
     sequence: { sequencer: SlowestFirst },
     projects: [
-      { extends: true, test: { name: "quick", include: [QUICK], exclude: [...exclude, ...isolated], isolate: false } },
+      { extends: true, test: { name: "quick", include: [QUICK], exclude: [...exclude, ...isolated], ...IN_SHARED_PROCESS } },
       { extends: true, test: { name: "isolated", include: isolated, exclude } },
       // `npm run test:long`: files that take more than 8 seconds on an idle machine, and many times that on a busy one.
-      { extends: true, test: { name: "long", include: [LONG], exclude, testTimeout: 600_000, hookTimeout: 600_000 } },
+      { extends: true, test: { name: "long", include: [LONG], exclude, ...LONG_TIMEOUTS, ...IN_SHARED_PROCESS } },
     ],
   },
 });

@@ -1,7 +1,9 @@
 import { defineConfig } from "vitest/config";
+import { IN_SHARED_PROCESS } from "./scripts/test/shared-options.ts";
 
 export default defineConfig({
   test: {
+    ...IN_SHARED_PROCESS,
     include: ["conformance/**/*.conformance-test.ts"],
     testTimeout: 120_000,
     hookTimeout: 120_000,

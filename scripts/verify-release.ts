@@ -12,13 +12,13 @@ const SCRIPTS = [
   ["conformance:mutants"],
   ["simulate", "--", "--from", String(seed), "--seeds", "4000"],
   ["concordance:chaos", "--", "--seconds", "300", "--seed", String(seed)],
-  ["test:long", "--", "server/jobs/kills", "server/e2e/mixed-load"],
+  ["test:long", "--", "server/jobs/kills", "server/e2e/mixed-load", "server/e2e/crash", "concordance/differential"],
 ];
 
 const failed = SCRIPTS.filter((script) => {
   console.log(`\n=== npm run ${script.join(" ")}`);
   return (
-    spawnSync("npm", ["run", "--silent", ...script], { stdio: "inherit", env: { ...process.env, KILLS: "50", SEED: String(seed) } })
+    spawnSync("npm", ["run", "--silent", ...script], { stdio: "inherit", env: { ...process.env, KILLS: "50", SEQUENCES: "200", SEED: String(seed) } })
       .status !== 0
   );
 });

@@ -150,7 +150,7 @@ const SIZED = FIELDS.flatMap((field): [string, number, Field][] => {
 const SIZED_OBJECTS = SIZED.filter(([, , { schema }]) => schema.type !== "array");
 
 test("of a few fields the size is counted as JSON", () => {
-  expect(SIZED.map(([name, limit]) => [name, limit])).toEqual([
+  const expected = [
     ["gateway CreateSession/metadata", 16384],
     ["gateway TriggerEvent/data", 65536],
     ["gateway TriggerEvent/meta", 4096],
@@ -179,7 +179,8 @@ test("of a few fields the size is counted as JSON", () => {
     ["concordance NewBatch/operations", 4 * MIB],
     ["concordance NewBatch/operations/1/value", MIB],
     ["concordance NewBatch/operations/3/value", MIB],
-  ]);
+  ];
+  expect(SIZED.map(([name, limit]) => [name, limit]).sort()).toEqual(expected.sort());
 });
 
 test.each(SIZED.filter(([, , { schema }]) => schema.type === "array"))("%s have %i bytes at most, all together", (_, limit, place) => {

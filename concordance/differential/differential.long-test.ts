@@ -19,8 +19,8 @@ import { restTransport, streamTransport } from "./transports.ts";
  * of revisions, and the changes received by watchers. The tests at the end cover the intended differences.
  */
 
-const SEQUENCES = 200;
-/** About 24,000 sequential calls. */
+const SEQUENCES = Number(process.env["SEQUENCES"] ?? 60);
+/** Each sequence makes about 120 calls, one after the other. */
 const PATIENCE_MS = 600_000;
 
 /** Long timeouts, so that a slow machine causes no elections. */

@@ -1,8 +1,9 @@
-import { extname } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** TypeScript in a checkout, JavaScript in the published package. */
-const AGENT = fileURLToPath(new URL(`../agent/main${extname(import.meta.url)}`, import.meta.url));
+const AGENT = fileURLToPath(
+  import.meta.url.endsWith(".ts") ? new URL("../agent/main.ts", import.meta.url) : new URL("../agent/main.js", import.meta.url),
+);
 
 /**
  * Returns the agent catalogue of a started gateway, in addition to its built-in agents: one agent that executes the commands in

@@ -2,7 +2,7 @@ import { globSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { rolldown } from "rolldown";
+import { type RolldownOutput, rolldown } from "rolldown";
 import { digestOf, timesOf } from "../../concordance/startup/bundle.js";
 import { nameCompiledFiles } from "./compile.ts";
 
@@ -36,7 +36,13 @@ export async function bundleConcordance(folder: string): Promise<void> {
   });
   await bundle.close();
   await nameCompiledFiles(folder);
-  const files = output.flatMap((part) => (part.type === "chunk" ? part.moduleIds : [])).filter((id) => id.startsWith(ROOT));
+  await recordSources(folder, output);
+}
+
+/** Writes the list of files by which `bundled` tells whether a bundle is up to date. @param others further files, by absolute path */
+export async function recordSources(folder: string, output: RolldownOutput["output"], others: readonly string[] = []): Promise<void> {
+  const modules = output.flatMap((part) => (part.type === "chunk" ? part.moduleIds : []));
+  const files = [...modules, ...others].filter((id) => id.startsWith(ROOT));
   // The files of a package change only with its version.
   const sources = [...new Set(files.map((file) => relative(ROOT, PACKAGE.exec(file)?.[0].concat("package.json") ?? file)))].sort();
   await writeFile(join(folder, "sources.json"), `${JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources) })}\n`);

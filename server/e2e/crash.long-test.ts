@@ -7,7 +7,7 @@ import { GatewayProcess } from "../testing/gateway-process.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { TestClient } from "../testing/test-client.ts";
 
-const KILLS = 22;
+const KILLS = Number(process.env["KILLS"] ?? 8);
 const SESSIONS = 10;
 const WATCHERS = 50;
 

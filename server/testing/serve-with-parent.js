@@ -1,4 +1,6 @@
 // The gateway as tests start it: a stopped test run closes its standard input and leaves no gateway behind.
+import { bundledGateway } from "../../scripts/test/bundle-folder.js";
+
 process.stdin.once("end", end).once("error", end).resume();
 process.stdin.unref();
 
@@ -6,4 +8,6 @@ function end() {
   process.kill(process.pid, "SIGKILL");
 }
 
-await import("../serve.js");
+// A preloaded module may patch modules of the gateway, of which the bundle has copies.
+const isPatched = process.env["NODE_OPTIONS"]?.includes("--import") ?? false;
+await import((isPatched ? null : bundledGateway()) ?? "../serve.js");

@@ -1,0 +1,2 @@
+export const TEST_BUNDLE: URL;
+export function bundledGateway(): string | null;
