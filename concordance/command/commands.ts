@@ -7,6 +7,12 @@ const LOCAL: Option = {
 };
 const CAS: Option = { flag: "--cas", value: "VERSION", help: "Write only if the entry has this version; 0: only if it does not exist." };
 const ACTOR: Option = { flag: "--actor", value: "NAME", help: "Name recorded as the author of the change. Default: api." };
+const STOPPED_NODE: Option = { flag: "--data-dir", value: "FOLDER", help: "Data folder of the node, which must not be running." };
+const NEW_NODE: readonly Option[] = [
+  { flag: "--data-dir", value: "FOLDER", help: "Data folder of the new node. Must be empty or not exist." },
+  { flag: "--node-id", value: "ID", help: "ID of the new node." },
+  { flag: "--listen", value: "HOST:PORT", help: "Address at which other nodes reach the new node." },
+];
 
 /** All commands, in the order of the help text. */
 export const COMMANDS: readonly Command[] = [
@@ -91,11 +97,7 @@ export const COMMANDS: readonly Command[] = [
     arguments: ["FILE"],
     summary: "Create the data folder for the first node of a new cluster from a backup.",
     details: "Works offline. Clients that watched the old cluster have to read all entries again.",
-    options: [
-      { flag: "--data-dir", value: "FOLDER", help: "Data folder of the new node. Must be empty or not exist." },
-      { flag: "--node-id", value: "ID", help: "ID of the new node." },
-      { flag: "--listen", value: "HOST:PORT", help: "Address at which other nodes reach the new node." },
-    ],
+    options: NEW_NODE,
     isOnline: false,
     load: async () => (await import("./restore.ts")).restore,
   },
@@ -104,9 +106,27 @@ export const COMMANDS: readonly Command[] = [
     arguments: ["NAMESPACE"],
     summary: "Remove a namespace and those below it from the files of a single node.",
     details: "Works offline. Unlike delete, it leaves no earlier values, keys or log entries behind.",
-    options: [{ flag: "--data-dir", value: "FOLDER", help: "Data folder of the node, which must not be running." }],
+    options: [STOPPED_NODE],
     isOnline: false,
     load: async () => (await import("./erase.ts")).erase,
+  },
+  {
+    name: "dump",
+    arguments: [],
+    summary: "Print the entries and the change log of a single node as lines of JSON.",
+    details: "Works offline. The first line has the ID of the cluster and its revision.",
+    options: [STOPPED_NODE],
+    isOnline: false,
+    load: async () => (await import("./dump.ts")).dump,
+  },
+  {
+    name: "load",
+    arguments: [],
+    summary: "Create the data folder of a single node from a dump on standard input.",
+    details: "Works offline. The cluster keeps its ID and revisions, so watches continue. Never start the dumped node again.",
+    options: NEW_NODE,
+    isOnline: false,
+    load: async () => (await import("./dump.ts")).load,
   },
   {
     name: "join",

@@ -1,0 +1,51 @@
+import { mkdir } from "node:fs/promises";
+import { SCALARS } from "../../generated/concordance/scalars.ts";
+import { openLog } from "../log/log-file.ts";
+import type { SnapshotMeta } from "../raft/entry.ts";
+import { isAddress } from "../wire/address.ts";
+import { type CommandLine, UsageError } from "./command-line.ts";
+
+/** The only node of a cluster that is created offline. */
+export interface NewNode {
+  readonly folder: string;
+  readonly nodeId: string;
+  readonly address: string;
+}
+
+const NODE_ID = new RegExp(SCALARS.NodeId.pattern);
+
+/** @throws UsageError */
+export function newNodeOf(line: CommandLine): NewNode {
+  const folder = line.required("--data-dir");
+  const nodeId = line.required("--node-id");
+  const address = line.required("--listen");
+  if (!NODE_ID.test(nodeId)) throw new UsageError("--node-id may have at most 64 letters, digits, '.', '_' and '-'.");
+  if (!isAddress(address)) throw new UsageError("--listen must be an address such as 127.0.0.1:4100.");
+  return { folder, nodeId, address };
+}
+
+/**
+ * Creates the data folder of a node.
+ *
+ * @param writeState writes the state file, and returns its position in the log
+ * @throws Error if the folder already has a node or cannot be written
+ */
+export async function createNode<State extends { readonly saved: SnapshotMeta }>(
+  { folder, nodeId }: NewNode,
+  cluster: string,
+  writeState: () => State,
+): Promise<State> {
+  await mkdir(folder, { recursive: true });
+  // Failures are reported by `create`, which is awaited.
+  const { log, stored } = await openLog(folder, { onPersisted: () => undefined, onFailure: () => undefined });
+  try {
+    if (stored.identity !== null)
+      throw new Error(`${folder} already contains the node ${stored.identity.node}. Restore into an empty folder.`);
+    const state = writeState();
+    const { index, term } = state.saved;
+    await log.create({ cluster, node: nodeId, base: { index, term }, hardState: { term, vote: null } });
+    return state;
+  } finally {
+    await log.close();
+  }
+}

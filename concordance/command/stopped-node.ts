@@ -1,0 +1,54 @@
+import { lockFolder } from "../log/folder-lock.ts";
+import { LogFolder } from "../log/log-folder.ts";
+import { recoverLog } from "../log/log-recovery.ts";
+import { SEGMENT_BYTES } from "../log/segment.ts";
+import type { Entry, SnapshotMeta } from "../raft/entry.ts";
+import type { EncodedCommand } from "../store/command.ts";
+import type { KvMachine } from "../store/kv-machine.ts";
+import { openState } from "../store/state/state-file.ts";
+
+/** A single node that is not running, with its whole log applied. */
+export interface StoppedNode {
+  readonly folder: LogFolder;
+  readonly stored: NonNullable<Awaited<ReturnType<typeof recoverLog>>>;
+  readonly machine: KvMachine;
+  /** Position of the last entry of the log. */
+  readonly at: SnapshotMeta;
+}
+
+/**
+ * Calls a function with the state of a stopped node, while its folder is locked.
+ *
+ * @param action verb for the error message
+ * @throws Error if the folder is in use or damaged, has no node, or belongs to a cluster of several nodes
+ */
+export async function withStoppedNode<Result>(path: string, action: string, use: (node: StoppedNode) => Promise<Result>): Promise<Result> {
+  const folder = new LogFolder(path);
+  const noNode = new Error(`${path} is not the data folder of a node.`);
+  if (!folder.has("mark")) throw noNode;
+  const lock = lockFolder(folder);
+  try {
+    const stored = await recoverLog(folder, SEGMENT_BYTES);
+    if (stored === null) throw noNode;
+    const { base, entries } = stored.contents;
+    // Nothing is written through this file.
+    const { state, saved, machine } = await openState(path, { logBase: base, onFailure: () => undefined });
+    await state.close();
+    const at = saved === null ? null : applyAll(machine, saved, entries);
+    // Other nodes have the same records, and this one may not have the end of the log.
+    if (at?.membership.length !== 1) throw new Error(`The node belongs to a cluster of several nodes. Only a single node can ${action}.`);
+    return await use({ folder, stored, machine, at });
+  } finally {
+    lock.release();
+  }
+}
+
+/** Applies the entries that follow a state, as a single node does when it starts. Returns the position afterwards. */
+function applyAll(machine: KvMachine, saved: SnapshotMeta, entries: readonly Entry[]): SnapshotMeta {
+  let at = saved;
+  for (const entry of entries.filter(({ index }) => index > saved.index)) {
+    if (entry.kind === "command") machine.apply((entry.payload as EncodedCommand).decode());
+    at = { index: entry.index, term: entry.term, membership: entry.kind === "membership" ? entry.payload : at.membership };
+  }
+  return at;
+}
