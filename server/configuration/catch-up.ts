@@ -1,14 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { CompactedError, type ConcordanceClient } from "#concordance-client";
+import { CompactedError } from "#concordance-client";
 import type { Logger } from "../observability/logger.ts";
-import type { ChangeReader, Changes } from "./change-reader.ts";
 import { readPages } from "./namespace-reading.ts";
+import type { Changes, StoreClient, StoreHistory } from "./store-connection.ts";
 import type { Subscription } from "./subscription.ts";
 import type { WatchedNamespace } from "./watched-namespace.ts";
 
 export interface CatchUpOptions {
-  readonly client: ConcordanceClient;
-  readonly reader: ChangeReader;
+  readonly client: StoreClient;
+  readonly reader: StoreHistory;
   readonly log: Logger;
 }
 

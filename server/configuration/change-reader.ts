@@ -1,19 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type Change, CompactedError, ConnectionError } from "#concordance-client";
+import { CompactedError, ConnectionError } from "#concordance-client";
 import { LIMITS as STORE } from "../../generated/concordance/limits.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { unavailable } from "./refusals.ts";
+import type { Changes, StoreHistory } from "./store-connection.ts";
 
 export interface ChangeReaderOptions {
   /** Nodes of the cluster as `host:port`. They are tried in turn. */
   readonly addresses: readonly string[];
   readonly apiKey: string;
-}
-
-/** All changes of a namespace and the namespaces below it, up to a revision. */
-export interface Changes {
-  readonly changes: readonly Change[];
-  readonly revision: number;
 }
 
 /** Maximum number of concurrent reads for all tenants, as each can return several MiB. */
@@ -24,7 +19,7 @@ const NODE_MS = 2000;
 const PAUSE_MS = 50;
 
 /** Reads pages of the store's change log over REST. */
-export class ChangeReader {
+export class ChangeReader implements StoreHistory {
   readonly #options: ChangeReaderOptions;
   readonly #closing = new AbortController();
   /** Queue of waiting reads. */

@@ -1,6 +1,5 @@
-import type { Change } from "#concordance-client";
 import type { Origin } from "../storage/journal-entry.ts";
-import type { Changes } from "./change-reader.ts";
+import type { Changes, StoredChange } from "./store-connection.ts";
 
 /** Changes of a tenant's configuration. */
 export interface ChangeSource {
@@ -12,7 +11,7 @@ export interface ChangeSource {
   /** Returns the next changes after a revision that is not the latest one. @throws CompactedError if some of them were removed */
   read(since: number): Promise<Changes>;
   /** Returns who made a change, and from where; null if only the store knows something about it. */
-  originOf(change: Change): Promise<Origin | null>;
+  originOf(change: StoredChange): Promise<Origin | null>;
 }
 
 /** Records changes of the configuration, for example in the journal of the tenant. */

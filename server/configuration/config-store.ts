@@ -2,6 +2,7 @@ import { access } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Config } from "../config/environment.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import type { Logger } from "../observability/logger.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
@@ -10,10 +11,15 @@ import { tenantNamespace } from "./namespaces.ts";
 import type { OpenStore } from "./open-store.ts";
 import type { OwnConcordance } from "./own-concordance.ts";
 import { inTime, unavailable } from "./refusals.ts";
+import type { ConnectStore } from "./store-connection.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 export interface ConfigStoreOptions {
   readonly config: Pick<Config, "concordance" | "dataDir">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
+  /** Loads the store that a cluster has in place of the embedded Concordance; null without a cluster. */
+  readonly clusterStore?: (() => Promise<ConnectStore>) | null;
   /** Unix milliseconds. */
   readonly now: () => number;
   readonly log: Logger;
@@ -22,7 +28,7 @@ export interface ConfigStoreOptions {
 }
 
 /** Folder of the embedded Concordance within the gateway's data folder. */
-const OWN_FOLDER = "concordance";
+export const OWN_FOLDER = "concordance";
 /** Maximum time that a request waits for the embedded Concordance to start, in ms. It can take seconds on a busy machine. */
 const OWN_START_MS = 30_000;
 
@@ -53,7 +59,7 @@ export class ConfigStore {
 
   /** Returns false if the store has not been created yet, and therefore has no entries. */
   async mayHaveEntries(): Promise<boolean> {
-    if (this.#opening !== null || this.#options.config.concordance !== null) return true;
+    if (this.#opening !== null || !this.#isEmbedded) return true;
     return (await access(this.#ownFolder).catch(nullIfMissing)) !== null;
   }
 
@@ -81,7 +87,7 @@ export class ConfigStore {
 
   /** Checks the store for `/ready`. Succeeds if the embedded Concordance was not needed yet. @throws GatewayError CONFIG_UNAVAILABLE */
   async check(): Promise<void> {
-    if (this.#opening === null && this.#options.config.concordance === null) return;
+    if (this.#opening === null && this.#isEmbedded) return;
     const open = await inTime(this.#opened());
     await open.check();
   }
@@ -93,13 +99,17 @@ export class ConfigStore {
     await this.#own?.close();
   }
 
+  get #isEmbedded(): boolean {
+    return this.#options.config.concordance === null && !this.#options.clusterStore;
+  }
+
   get #ownFolder(): string {
     return join(this.#options.config.dataDir, OWN_FOLDER);
   }
 
   /** Time to wait for the embedded Concordance, in ms. Only its first start gets the full time: after a crash it may never serve. */
   get #startLimit(): number {
-    return this.#options.config.concordance === null && !this.#own?.hasFailed ? OWN_START_MS : LIMITS.configTimeout;
+    return this.#isEmbedded && !this.#own?.hasFailed ? OWN_START_MS : LIMITS.configTimeout;
   }
 
   #opened(): Promise<OpenStore> {
@@ -112,12 +122,19 @@ export class ConfigStore {
   }
 
   async #begin(): Promise<OpenStore> {
-    const { config, now, log, recorder } = this.#options;
+    const { gateways = ALONE, now, log, recorder } = this.#options;
     const { OpenStore } = await import("./open-store.ts");
-    const { addresses, apiKey } = config.concordance ?? (await this.#startOwn());
+    const connect = await this.#connector();
     if (this.#isClosed) throw unavailable();
-    this.#open = new OpenStore({ addresses, apiKey, now, log, recorder });
+    this.#open = new OpenStore({ connect, gateways, now, log, recorder });
     return this.#open;
+  }
+
+  async #connector(): Promise<ConnectStore> {
+    const { config, clusterStore } = this.#options;
+    if (config.concordance === null && clusterStore) return clusterStore();
+    const { concordanceAt } = await import("./concordance-connection.ts");
+    return concordanceAt(config.concordance ?? (await this.#startOwn()));
   }
 
   async #startOwn(): Promise<{ addresses: readonly string[]; apiKey: string }> {

@@ -1,5 +1,6 @@
-import type { ConcordanceClient, Entry, EntryPage } from "#concordance-client";
+import type { Entry, EntryPage } from "#concordance-client";
 import { GatewayError } from "../request/gateway-error.ts";
+import type { StoreClient } from "./store-connection.ts";
 
 /** The entries of a namespace. */
 export interface Contents {
@@ -15,7 +16,7 @@ export interface Contents {
  * Reads a namespace page by page, each no older than when it is asked for: no more than one page is in memory. Rejects as the
  * store's client does.
  */
-export async function* readPages(client: ConcordanceClient, namespace: string): AsyncGenerator<EntryPage, void, undefined> {
+export async function* readPages(client: StoreClient, namespace: string): AsyncGenerator<EntryPage, void, undefined> {
   let cursor: string | undefined;
   do {
     const page = await client.list(namespace, { consistency: "linearizable", ...(cursor === undefined ? {} : { cursor }) });
@@ -31,7 +32,7 @@ export async function* readPages(client: ConcordanceClient, namespace: string): 
  * @throws GatewayError MESSAGE_TOO_LARGE beyond `maxBytes`
  */
 export async function readNamespace(
-  client: ConcordanceClient,
+  client: StoreClient,
   namespace: string,
   maxBytes: number = Number.POSITIVE_INFINITY,
 ): Promise<Contents> {
@@ -50,7 +51,7 @@ export async function readNamespace(
 }
 
 /** The store's revision, no older than this call. Rejects as the store's client does. */
-export async function readRevision(client: ConcordanceClient, namespace: string): Promise<number> {
+export async function readRevision(client: StoreClient, namespace: string): Promise<number> {
   const { revision } = await client.mget([{ namespace, key: "-" }], { consistency: "linearizable" });
   return revision;
 }

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { ALONE } from "../foundation/gateways.ts";
 import { ConcordanceCluster, until } from "../testing/concordance-process.ts";
+import { concordanceAt } from "./concordance-connection.ts";
 import { NO_RECORDER, refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
 const THEME = { scope: "user", key: "theme" } as const;
@@ -108,8 +110,8 @@ test("a tenant that nobody uses is let go of, one with a subscription is not, an
   const { OpenStore } = await import("./open-store.ts");
   const { createLogger } = await import("../observability/logger.ts");
   const open = new OpenStore({
-    addresses: cluster.addresses,
-    apiKey: "dev",
+    connect: concordanceAt({ addresses: cluster.addresses, apiKey: "dev" }),
+    gateways: ALONE,
     now: Date.now,
     log: createLogger("silent"),
     recorder: NO_RECORDER,

@@ -17,7 +17,9 @@ export interface OwnConcordanceOptions {
 
 /** The program, flag and variables that `concordance/main.ts` starts; run directly, it spares every gateway a second start. */
 const PROGRAM = ["--max-semi-space-size=2", fileURLToPath(new URL("../../concordance/serve.js", import.meta.url))];
-const COMMANDS = fileURLToPath(new URL("../../concordance/main.ts", import.meta.url));
+/** The program that runs the commands of Concordance. */
+export const COMMANDS = fileURLToPath(new URL("../../concordance/main.ts", import.meta.url));
+export const NODE_ID = "gateway";
 const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "131072", MALLOC_TRIM_THRESHOLD_: "131072" };
 const LISTENS = / listens on http:\/\/(\S+)/;
 /** Initial listening address: any free port on loopback. */
@@ -99,7 +101,7 @@ export class OwnConcordance {
 
   #start(): ChildProcess {
     const { folder, keys, log } = this.#options;
-    const args = ["--node-id", "gateway", "--bootstrap", "--listen", this.#address, "--data-dir", folder];
+    const args = ["--node-id", NODE_ID, "--bootstrap", "--listen", this.#address, "--data-dir", folder];
     const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
     const child = spawn(process.execPath, [...PROGRAM, ...args, "--log-level", "warn", "--until-stdin-ends"], {
       // Drop variables that are meant for other Concordance nodes. Pass the keys by the environment, as arguments are public.

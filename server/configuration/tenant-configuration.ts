@@ -2,7 +2,6 @@ import type {
   BatchResult,
   Change,
   CheckOperation,
-  ConcordanceClient,
   DeleteOptions,
   DeleteResult,
   Entry,
@@ -16,20 +15,20 @@ import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { Logger } from "../observability/logger.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { ChangeOrigins } from "./change-origins.ts";
-import type { ChangeReader } from "./change-reader.ts";
 import type { EntryCache, Known, KnownEntry } from "./entry-cache.ts";
 import { checkSetting } from "./known-settings.ts";
 import { type Contents, readNamespace, readRevision } from "./namespace-reading.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import { inTime } from "./refusals.ts";
+import type { StoreClient, StoreHistory } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
 import { TenantSubscriptions } from "./tenant-subscriptions.ts";
 import { TenantWatch } from "./tenant-watch.ts";
 
 export interface TenantConfigurationOptions {
-  readonly client: ConcordanceClient;
+  readonly client: StoreClient;
   /** Shared with other tenants. */
-  readonly reader: ChangeReader;
+  readonly reader: StoreHistory;
   readonly tenantId: string;
   /** Shared with other tenants. */
   readonly cache: EntryCache;
@@ -37,6 +36,10 @@ export interface TenantConfigurationOptions {
   readonly origins: ChangeOrigins;
   /** Called after changes, and when the watch begins. */
   readonly onChanged: () => void;
+  /** Called after each write of this gateway. */
+  readonly onWritten: () => void;
+  /** Whether reads must include the writes of other gateways. The cache then serves only while the store is unreachable. */
+  readonly isShared: boolean;
   /** Returns whether the store is reachable. */
   readonly isReachable: () => boolean;
   /** Unix milliseconds. */
@@ -131,14 +134,16 @@ export class TenantConfiguration {
    * @throws GatewayError CONFIG_UNAVAILABLE if the store is unreachable and the entry is not cached
    */
   async read(namespace: string, key: string): Promise<Found> {
-    const { cache, isReachable } = this.#options;
+    const { cache, isReachable, isShared } = this.#options;
     const id = idOf(namespace, key);
     const known = cache.use(id);
     if (known !== undefined) {
       if (!isReachable() && known.epoch !== UNSURE) return this.#found(known, true);
-      if (this.#watch.isOpen && known.epoch === this.#epoch) return this.#found(known, false);
+      if (!isShared && this.#watch.isOpen && known.epoch === this.#epoch) return this.#found(known, false);
     }
     try {
+      // A lookup that began before this call may miss a write of another gateway.
+      if (isShared) await this.#lookups.get(id)?.result;
       return this.#found(await this.#lookUp(id, namespace, key), false);
     } catch (error) {
       const refusal = toGatewayError(error);
@@ -312,6 +317,7 @@ export class TenantConfiguration {
     const reported = { entry: entry === null ? null : known(entry), version, asOf: revision, epoch: this.#epoch };
     // If the watch is ahead, it may have reported a newer change already.
     this.#learn(idOf(namespace, key), reported, this.#watch.isOpen && this.#watch.position <= revision);
+    this.#options.onWritten();
   }
 
   /** @param isNewest whether the state is the latest one even if the key is not cached */

@@ -1,19 +1,19 @@
-import type { Change, ConcordanceClient } from "#concordance-client";
+import type { Change } from "#concordance-client";
 import type { Logger } from "../observability/logger.ts";
 import { CatchUp } from "./catch-up.ts";
-import type { ChangeReader } from "./change-reader.ts";
 import type { ConfigCaller } from "./config-caller.ts";
 import { readRevision } from "./namespace-reading.ts";
 import { compacted, inTime } from "./refusals.ts";
 import type { ResolvedScope } from "./scopes.ts";
+import type { StoreClient, StoreHistory } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
 import { Subscription } from "./subscription.ts";
 import type { TenantWatch } from "./tenant-watch.ts";
 import { WatchedNamespace } from "./watched-namespace.ts";
 
 export interface TenantSubscriptionsOptions {
-  readonly client: ConcordanceClient;
-  readonly reader: ChangeReader;
+  readonly client: StoreClient;
+  readonly reader: StoreHistory;
   readonly watch: () => TenantWatch;
   readonly log: Logger;
 }

@@ -1,9 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { Change, ConcordanceClient, Watch } from "#concordance-client";
+import type { Change } from "#concordance-client";
 import type { Logger } from "../observability/logger.ts";
+import type { StoreClient, StoreWatch } from "./store-connection.ts";
 
 export interface TenantWatchOptions {
-  readonly client: ConcordanceClient;
+  readonly client: StoreClient;
   readonly namespace: string;
   /** Receives every change once, in order. */
   readonly onChange: (change: Change) => void;
@@ -23,7 +24,7 @@ const LONGEST_PAUSE_MS = 10_000;
 export class TenantWatch {
   readonly #options: TenantWatchOptions;
   #opening = Promise.withResolvers<void>();
-  #watch: Watch | null = null;
+  #watch: StoreWatch | null = null;
   #isOpen = false;
   #wasOpen = false;
   #isClosed = false;

@@ -1,9 +1,10 @@
-import { type Change, type ConcordanceClient, ConcordanceError, type Entry } from "#concordance-client";
+import { type Change, ConcordanceError, type Entry } from "#concordance-client";
 import { frameConfigUpdate } from "../../generated/gateway/notifications.ts";
 import type { ConfigUpdate } from "../../generated/gateway/types.ts";
 import { KnownVersions } from "./known-versions.ts";
 import { readPages } from "./namespace-reading.ts";
 import type { ConfigTarget } from "./scopes.ts";
+import type { StoreClient } from "./store-connection.ts";
 import type { Subscription } from "./subscription.ts";
 
 /** Actor of changes whose author is unknown. */
@@ -15,12 +16,12 @@ type Told = Pick<ConfigUpdate, "key" | "value" | "version" | "revision" | "op" |
 export class WatchedNamespace {
   readonly namespace: string;
   readonly subscriptions = new Set<Subscription>();
-  readonly #client: ConcordanceClient;
+  readonly #client: StoreClient;
   readonly #target: ConfigTarget;
   readonly #known = new KnownVersions();
   #seeding: Promise<void> | null = null;
 
-  constructor(client: ConcordanceClient, namespace: string, target: ConfigTarget) {
+  constructor(client: StoreClient, namespace: string, target: ConfigTarget) {
     this.#client = client;
     this.namespace = namespace;
     this.#target = target;

@@ -1,5 +1,7 @@
-import { type Change, CompactedError } from "#concordance-client";
+import { CompactedError } from "#concordance-client";
+import { StorageError } from "../../log/storage-error.ts";
 import type { ChangeRecorder, ChangeSource } from "../configuration/change-recorder.ts";
+import type { StoredChange } from "../configuration/store-connection.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
 import { BY_GATEWAY, eventEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -19,7 +21,7 @@ interface KnownState {
 
 /**
  * Records changes in the configuration store in the journals of tenants. The position in the store is part of the same transaction, so
- * that each change is recorded exactly once, also if it was made while the gateway was not running.
+ * that each change is recorded exactly once, also if it was made while the gateway was not running, or if several gateways try at once.
  */
 export class ConfigurationRecorder implements ChangeRecorder {
   readonly #options: ConfigurationRecorderOptions;
@@ -57,21 +59,31 @@ export class ConfigurationRecorder implements ChangeRecorder {
         params: [reached, clusterId, position],
         expectChanges: 1,
       };
-      await this.#options.storage.transact({ kind: "registry", tenantId }, [move, ...entries]);
-      position = reached;
+      try {
+        await this.#options.storage.transact({ kind: "registry", tenantId }, [move, ...entries]);
+        position = reached;
+      } catch (error) {
+        if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+        // Another gateway was faster.
+        position = await this.#position(tenantId, clusterId, revision);
+      }
     }
   }
 
   /** Returns the revision up to which the journal has the changes of a store. */
   async #position(tenantId: string, clusterId: string, revision: number): Promise<number> {
     const registry = { kind: "registry", tenantId } as const;
+    const { storage } = this.#options;
+    const read = async () => {
+      const [row] = await storage.query<{ position: number }>(registry, "SELECT position FROM journal_sources WHERE id = ?", [clusterId]);
+      return row?.position;
+    };
+    const known = await read();
+    if (known !== undefined) return known;
     // After the first store, another one is a restored backup, whose earlier changes are recorded already.
     const sql = "INSERT OR IGNORE INTO journal_sources SELECT ?, CASE WHEN EXISTS (SELECT 1 FROM journal_sources) THEN ? ELSE 0 END";
-    await this.#options.storage.transact(registry, [{ sql, params: [clusterId, revision] }]);
-    const [row] = await this.#options.storage.query<{ position: number }>(registry, "SELECT position FROM journal_sources WHERE id = ?", [
-      clusterId,
-    ]);
-    return row?.position ?? 0;
+    await storage.transact(registry, [{ sql, params: [clusterId, revision] }]);
+    return (await read()) ?? 0;
   }
 
   /** Returns the entries of the next changes. If some were removed from the store before they were recorded, an entry says so. */
@@ -87,7 +99,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
     }
   }
 
-  async #entriesOf(source: ChangeSource, changes: readonly Change[]): Promise<Statement[]> {
+  async #entriesOf(source: ChangeSource, changes: readonly StoredChange[]): Promise<Statement[]> {
     const recorded = changes.flatMap((change) => recordedChange(source.namespace, change) ?? []);
     const states = await this.#statesOf(
       source.tenantId,

@@ -25,13 +25,19 @@ const ENVELOPE_LEVELS = 1;
  */
 export function makeCall(router: Router, method: StreamMethod, params: Deciding, isForced: boolean): Promise<object> {
   return new Promise((resolve, reject) => {
-    const text = JSON.stringify(params);
     // Check the limits here: the node would close the connection, or could not say which call it rejects.
-    refuseTooLarge(text);
-    refuseTooDeep(text);
+    const text = encodeParams(params);
     const goesToLeader = METHOD_SAFETY[method] !== "read" || params.consistency === "linearizable";
     router.route(new Call(router, method, text, { goesToLeader, retryPolicy: retryPolicyOf(method, params, isForced) }, resolve, reject));
   });
+}
+
+/** Returns the parameters of a call as JSON. @throws ConcordanceError TOO_LARGE, INVALID_JSON if they do not fit into a frame */
+export function encodeParams(params: object): string {
+  const text = JSON.stringify(params);
+  refuseTooLarge(text);
+  refuseTooDeep(text);
+  return text;
 }
 
 function refuseTooLarge(text: string): void {

@@ -1,3 +1,4 @@
+export { encodeParams } from "./calls.ts";
 export {
   type CallableMethod,
   type CallParams,

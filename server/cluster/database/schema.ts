@@ -1,5 +1,6 @@
 import { StorageError } from "../../../log/storage-error.ts";
 import type { Database } from "./database.ts";
+import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES } from "./tables/core.ts";
 
 /**
@@ -10,6 +11,7 @@ const MIGRATIONS: readonly string[] = [
   [
     // One line for each file of `tables/`.
     CORE_TABLES,
+    CONFIGURATION_TABLES,
   ].join("\n"),
 ];
 

@@ -1,0 +1,14 @@
+import type { Cluster } from "../cluster/cluster.ts";
+import { ConfigStore } from "../configuration/config-store.ts";
+import { ConfigurationRecorder } from "../journal/configuration-recorder.ts";
+import type { Core } from "./core.ts";
+
+/** Creates the access to the configuration store: Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded one. */
+export function createConfigStore({ config, cluster, gateways, storage, observer: { warn }, now, log }: Core): ConfigStore {
+  const storeIn = async ({ database }: Cluster) => {
+    const { databaseStore } = await import("../cluster/configuration/database-store.ts");
+    return databaseStore({ database, gateways, log });
+  };
+  const clusterStore = cluster && (() => storeIn(cluster));
+  return new ConfigStore({ config, gateways, clusterStore, now, log, recorder: new ConfigurationRecorder({ storage, warn }) });
+}

@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import type { AuditPage } from "../../../generated/gateway/types.ts";
+import { RawClient } from "../../acp/testing/raw-client.ts";
+import { ConcordanceCluster } from "../../testing/concordance-process.ts";
+import type { TestGateway } from "../../testing/test-gateway.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
+
+const ADA = "acme~ada";
+const scope = "tenant";
+
+const connect = ({ url }: TestGateway, token = ADA) => RawClient.initialized(url, { token });
+const updatesOf = ({ heard }: RawClient) => heard.filter(({ method }) => method === "config/update").map(({ params }) => params ?? {});
+
+async function auditOf(gateway: TestGateway, search: string) {
+  const response = await gateway.request("GET", `/api/v1/audit?order=oldest&limit=200&search=${search}`, { token: ADA });
+  return ((await response.json()) as AuditPage).items;
+}
+
+test.each(["the database", "Concordance"])("with %s, gateways read, push and record each other's writes", async (store) => {
+  const [cluster, nodes] = await Promise.all([startTestCluster(), store === "Concordance" ? ConcordanceCluster.start(1) : null]);
+  const options = { withTokens: true, config: { concordance: nodes && { addresses: nodes.addresses, apiKey: "dev" } } };
+  const [first, second] = await Promise.all([cluster.start(options), cluster.start(options)]);
+  const [ada, again] = [await connect(first), await connect(second)];
+  const body = { name: "CI", permissions: ["config:read", "config:write", "config:manage"] };
+  const key = (await (await first.request("POST", "/api/v1/api-keys", { token: ADA, body })).json()) as { id: string; key: string };
+  const program = await connect(first, key.key);
+  const { revision: since } = await ada.result("config/subscribe", { scope });
+  await again.result("config/subscribe", { scope });
+
+  for (let value = 1; value <= 10; value += 1) {
+    const [writer, reader] = value % 2 === 0 ? [again, ada] : [program, again];
+    await writer.result("config/set", { scope, key: "turns", value });
+    expect(await reader.result("config/get", { scope, key: "turns" })).toEqual({ value, version: value });
+  }
+  await ada.result("config/set", { scope, key: "racing", value: 0 });
+  const racers = [ada, again, ada, again].map((client) => client.call("config/set", { scope, key: "racing", value: 1, cas: 1 }));
+  expect((await Promise.all(racers)).filter(({ error }) => error === undefined)).toHaveLength(1);
+  await Promise.all([program, again, program, again].map((client) => client.result("config/set", { scope, key: "turns", value: 0 })));
+  await again.result("config/set", { scope, key: "brief", value: 1, expiresAt: Date.now() + 100 });
+
+  const late = await connect(second);
+  await late.result("config/subscribe", { scope, since });
+  for (const client of [ada, again, late]) await client.next(({ params }) => params?.["op"] === "expire");
+  expect(updatesOf(ada)).toHaveLength(18);
+  expect([updatesOf(again), updatesOf(late)]).toEqual([updatesOf(ada), updatesOf(ada)]);
+  expect(await ada.refusal("config/get", { scope, key: "brief" })).toBe("NOT_FOUND");
+
+  await expect
+    .poll(async () => (await auditOf(first, "brief")).map(({ actor }) => actor), { timeout: 30_000 })
+    .toEqual(["user:ada", "system"]);
+  const entries = await auditOf(second, "turns");
+  expect(entries.map(({ data }) => (data as { version: number }).version)).toEqual(Array.from({ length: 14 }, (_, index) => index + 1));
+  const actors = entries.map(({ actor, address }) => `${actor} ${address}`);
+  const inTurn = [`key:${key.id} 127.0.0.1`, "user:ada 127.0.0.1"];
+  expect(actors.slice(0, 10)).toEqual(Array(5).fill(inTurn).flat());
+  expect(actors.slice(10).sort()).toEqual([...inTurn, ...inTurn].sort());
+  expect((await cluster.query("SELECT FROM config_entries")).length).toBe(nodes === null ? 3 : 0);
+});
