@@ -20,6 +20,7 @@ const folder = await mkdtemp(join(tmpdir(), "accounts-"));
 const identity = new OwnIdentity({
   publicUrl: PUBLIC_URL,
   folder,
+  databaseUrl: null,
   smtpUrl: null,
   mailFrom: "",
   isOpen: false,
@@ -30,6 +31,7 @@ const identity = new OwnIdentity({
     "may-join": async () => true,
     accept: async () => null,
     membership: async () => null,
+    announce: async () => true,
     record: async () => true,
     tenants: async () => [],
     companies: async () => ({ providers: [], unreadable: [], offered: [] }),

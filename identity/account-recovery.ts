@@ -1,5 +1,5 @@
 import { randomBytes, randomUUID } from "node:crypto";
-import type { Database } from "better-sqlite3";
+import { type Accounts, statement } from "./store/account-store.ts";
 
 /** Beginning of the tokens by which operators let people back into their accounts. The library's own tokens contain no dot. */
 const PREFIX = "recovery.";
@@ -29,19 +29,19 @@ const identifierOf = (token: string) => `reset-password:${token}`;
  *
  * @returns null if there is no account with this address
  */
-export function createRecovery(database: Database, email: string, now: number): Recovery | null {
+export async function createRecovery(accounts: Accounts, email: string, now: number): Promise<Recovery | null> {
   const token = PREFIX + randomBytes(32).toString("base64url");
   const expiresAt = now + LIFETIME_MS;
-  const [time, end] = [now, expiresAt].map((instant) => new Date(instant).toISOString());
-  return database.transaction(() => {
-    const userId = database.prepare("SELECT id FROM user WHERE email = ?").pluck().get(email.toLowerCase()) as string | undefined;
-    if (userId === undefined) return null;
-    database.prepare("DELETE FROM verification WHERE value = ? AND identifier LIKE ?").run(userId, `${identifierOf(PREFIX)}%`);
-    database
-      .prepare("INSERT INTO verification (id, identifier, value, expiresAt, createdAt, updatedAt) VALUES (?, ?, ?, ?, ?, ?)")
-      .run(randomUUID(), identifierOf(token), userId, end, time, time);
-    return { userId, token, expiresAt };
-  })();
+  const [time, end] = [new Date(now).toISOString(), new Date(expiresAt).toISOString()];
+  const [user] = await accounts.query<{ id: string }>('SELECT id FROM "user" WHERE email = ?', email.toLowerCase());
+  if (user === undefined) return null;
+  const insert = 'INSERT INTO verification (id, identifier, value, "expiresAt", "createdAt", "updatedAt") VALUES (?, ?, ?, ?, ?, ?)';
+  const replace = [
+    statement("DELETE FROM verification WHERE value = ? AND identifier LIKE ?", user.id, `${identifierOf(PREFIX)}%`),
+    statement(insert, randomUUID(), identifierOf(token), user.id, end, time, time),
+  ];
+  await accounts.transact(replace, user.id);
+  return { userId: user.id, token, expiresAt };
 }
 
 /**
@@ -49,18 +49,17 @@ export function createRecovery(database: Database, email: string, now: number): 
  * confirmed: then somebody else may have created the account in their name. A token from a mail confirms the address. Call it before the
  * token is used up, so that the person can try again if the process is killed in between.
  */
-export function removeLostFactors(database: Database, token: string, now: number): void {
+export async function removeLostFactors(accounts: Accounts, token: string, now: number): Promise<void> {
   const isByOperator = token.startsWith(PREFIX);
   const owner =
-    "SELECT id, email, emailVerified FROM user WHERE id = (SELECT value FROM verification WHERE identifier = ? AND expiresAt > ?)";
-  const remove = database.transaction(() => {
-    const found = database.prepare(owner).get(identifierOf(token), new Date(now).toISOString()) as Owner | undefined;
-    if (found === undefined || (!isByOperator && found.emailVerified === 1)) return;
-    const { id, email, emailVerified } = found;
-    database.prepare("DELETE FROM passkey WHERE userId = ?").run(id);
-    database.prepare("DELETE FROM twoFactor WHERE userId = ?").run(id);
-    database.prepare("DELETE FROM failure WHERE email = ?").run(email);
-    database.prepare("UPDATE user SET twoFactorEnabled = 0, emailVerified = ? WHERE id = ?").run(isByOperator ? emailVerified : 1, id);
-  });
-  remove.immediate();
+    'SELECT id, email, "emailVerified" FROM "user" WHERE id IN (SELECT value FROM verification WHERE identifier = ? AND "expiresAt" > ?)';
+  const [found] = await accounts.query<Owner>(owner, identifierOf(token), new Date(now).toISOString());
+  if (found === undefined || (!isByOperator && found.emailVerified === 1)) return;
+  const { id, email } = found;
+  await accounts.transact([
+    statement('DELETE FROM passkey WHERE "userId" = ?', id),
+    statement('DELETE FROM "twoFactor" WHERE "userId" = ?', id),
+    statement("DELETE FROM failure WHERE email = ?", email),
+    statement(`UPDATE "user" SET "twoFactorEnabled" = FALSE${isByOperator ? "" : ', "emailVerified" = TRUE'} WHERE id = ?`, id),
+  ]);
 }

@@ -3,7 +3,6 @@ import { sso } from "@better-auth/sso";
 import { betterAuth, type GenericEndpointContext } from "better-auth";
 import { APIError, createAuthMiddleware, isAPIError } from "better-auth/api";
 import { deviceAuthorization, jwt, twoFactor } from "better-auth/plugins";
-import { SqliteDialect } from "kysely";
 import { removeLostFactors } from "./account-recovery.ts";
 import { type Companies, isCompanySignIn } from "./companies.ts";
 import type { IdentityDatabase } from "./database.ts";
@@ -68,7 +67,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     secrets,
     // Its transactions would stay open while a password is hashed or the gateway is asked. Statements of other requests would be part
     // of them, and be undone with them.
-    database: { dialect: new SqliteDialect({ database: database.sqlite }), type: "sqlite", transaction: false },
+    database: { ...database.store.library, transaction: false },
     telemetry: { enabled: false },
     logger: {
       level: "error",
@@ -166,14 +165,14 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
             const path = context?.path ?? "";
             const { code } = (context?.body ?? {}) as { code?: unknown };
             // A session that approves a device has the second factor of its person, if there is one.
-            const isApproved = path === "/device/token" && database.hasSecondFactor(session.userId);
+            const isApproved = path === "/device/token" && (await database.hasSecondFactor(session.userId));
             // The library accepts a code as often as it is sent.
-            if (path === "/two-factor/verify-totp" && !database.useCode(session.userId, String(code), Date.now())) {
+            if (path === "/two-factor/verify-totp" && !(await database.useCode(session.userId, String(code), Date.now()))) {
               throw new APIError("UNAUTHORIZED", { code: "CODE_USED", message: "The code was used already. Wait for the next one." });
             }
             const provider =
               path === "/device/token"
-                ? companies.providerOfDevice(String(context?.body?.device_code))
+                ? await companies.providerOfDevice(String(context?.body?.device_code))
                 : (providerOf(context) ?? replacedProvider(context));
             return { data: { ...session, mfa: TWO_FACTORS.has(path) || isApproved, provider } };
           },
@@ -185,15 +184,17 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         const { path, body } = context;
         await checkSignIn(context, companies);
         // The library reports success even if it cannot delete the session.
-        if (path === "/sign-out") database.endSession(await sessionTokenOf(context));
+        if (path === "/sign-out") await database.endSession("token", await sessionTokenOf(context));
         const email = String(body?.email ?? "").toLowerCase();
         if (path === "/sign-up/email" && !isOpen && !(await mayJoin(gateway, context, email))) throw new APIError("FORBIDDEN", UNINVITED);
-        if (path === "/sign-in/email" && !database.beginSignIn(email, Date.now())) throw new APIError("TOO_MANY_REQUESTS", LOCKED);
+        if (path === "/sign-in/email" && !(await database.beginSignIn(email, Date.now()))) {
+          throw new APIError("TOO_MANY_REQUESTS", LOCKED);
+        }
         const field = NEW_PASSWORD[path];
         const weakness = field === undefined ? null : await weaknessOf(String(body?.[field] ?? ""), email);
         if (weakness !== null) throw new APIError("BAD_REQUEST", { code: "PASSWORD_WEAK", message: weakness });
         if (path === "/reset-password" && hasAllowedLength(String(body?.newPassword ?? ""))) {
-          removeLostFactors(database.sqlite, String(body?.token ?? ""), Date.now());
+          await removeLostFactors(database.store, String(body?.token ?? ""), Date.now());
         }
         // Somebody else may know the old password.
         return path === "/change-password" ? { context: { body: { ...body, revokeOtherSessions: true } } } : undefined;
@@ -202,10 +203,10 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         const { path, body } = context;
         const { returned, newSession } = context.context;
         const isWrong = isAPIError(returned) && returned.status === "UNAUTHORIZED";
-        if (path === "/sign-in/email" && !isWrong) database.forgive(String(body?.email ?? "").toLowerCase());
+        if (path === "/sign-in/email" && !isWrong) await database.forgive(String(body?.email ?? "").toLowerCase());
         // The session's own token would be a password for everything. The client gets one that is renewed with each use.
         if (path === "/device/token" && newSession) {
-          return context.json({ token_type: "refresh_token", refresh_token: refreshTokens.create(newSession.session.id) });
+          return context.json({ token_type: "refresh_token", refresh_token: await refreshTokens.create(newSession.session.id) });
         }
         return undefined;
       }),

@@ -1,16 +1,13 @@
 import type { SSOOptions } from "@better-auth/sso";
-import type { Database } from "better-sqlite3";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { CompanyProvider } from "./protocol.ts";
+import { type Accounts, statement } from "./store/account-store.ts";
 
-/**
- * - `company`: providers at which somebody may have signed in, with the issuer to which the links of their accounts belong
- * - `device_provider`: codes of devices that a person has approved, with the provider of that person's session
- */
-const TABLES = `
-  CREATE TABLE IF NOT EXISTS company (provider TEXT PRIMARY KEY, issuer TEXT NOT NULL) WITHOUT ROWID;
-  CREATE TABLE IF NOT EXISTS device_provider (device_code TEXT PRIMARY KEY, provider TEXT) WITHOUT ROWID;
-`;
+/** A row of the table `company`. */
+interface Company {
+  readonly provider: string;
+  readonly issuer: string;
+}
 
 type LibraryProvider = NonNullable<SSOOptions["defaultSSO"]>[number];
 
@@ -23,17 +20,16 @@ export function isCompanySignIn({ url }: Request): boolean {
 export class Companies {
   /** Changed in place. */
   readonly forLibrary: LibraryProvider[] = [];
-  readonly #sqlite: Database;
+  readonly #accounts: Accounts;
   readonly #gateway: GatewayLink;
   /** Private networks in which providers may be. */
   readonly #networks: readonly string[];
   readonly #providers = new Map<string, CompanyProvider>();
 
-  constructor(sqlite: Database, gateway: GatewayLink, networks: readonly string[]) {
-    this.#sqlite = sqlite;
+  constructor(accounts: Accounts, gateway: GatewayLink, networks: readonly string[]) {
+    this.#accounts = accounts;
     this.#gateway = gateway;
     this.#networks = networks;
-    sqlite.exec(TABLES);
   }
 
   /**
@@ -43,11 +39,13 @@ export class Companies {
    * @throws NoAnswerError
    */
   async refresh(): Promise<void> {
+    // Read first: the process of another gateway may add a provider that is newer than the answer.
+    const known = await this.#accounts.query<Company>("SELECT provider, issuer FROM company");
     const { providers, unreadable } = await this.#gateway.ask("companies", {});
     this.#providers.clear();
     for (const provider of providers) this.#providers.set(provider.id, provider);
     this.forLibrary.splice(0, this.forLibrary.length, ...providers.flatMap(toLibrary));
-    this.#sqlite.transaction(() => this.#forgetOthers(providers, unreadable))();
+    await this.#forgetOthers(known, providers, unreadable);
   }
 
   find(id: string): CompanyProvider | undefined {
@@ -61,24 +59,25 @@ export class Companies {
   }
 
   /** Returns the providers that a person has signed in with. */
-  ofPerson(userId: string): CompanyProvider[] {
-    const ids = this.#sqlite.prepare("SELECT providerId FROM account WHERE userId = ? ORDER BY createdAt").pluck().all(userId) as string[];
-    return ids.flatMap((id) => this.find(id) ?? []);
+  async ofPerson(userId: string): Promise<CompanyProvider[]> {
+    const sql = 'SELECT "providerId" AS id FROM account WHERE "userId" = ? ORDER BY "createdAt"';
+    return (await this.#accounts.query<{ id: string }>(sql, userId)).flatMap(({ id }) => this.find(id) ?? []);
   }
 
   /** Notes the provider of a session that is about to approve a device, whose session has the same limits. */
-  noteApproval(userCode: string, userId: string, provider: string | null): void {
+  async noteApproval(userCode: string, userId: string, provider: string | null): Promise<void> {
     const normalized = userCode.replace(/[^a-zA-Z0-9]/g, "").toUpperCase();
-    const sql = `INSERT OR REPLACE INTO device_provider
-      SELECT deviceCode, ? FROM deviceCode WHERE userCode IN (?, ?) AND userId = ? AND status = 'pending'`;
-    this.#sqlite.prepare("DELETE FROM device_provider WHERE device_code NOT IN (SELECT deviceCode FROM deviceCode)").run();
-    this.#sqlite.prepare(sql).run(provider, userCode, normalized, userId);
+    const sql = `INSERT INTO device_provider
+      SELECT "deviceCode", ? FROM "deviceCode" WHERE "userCode" IN (?, ?) AND "userId" = ? AND status = 'pending'
+      ON CONFLICT (device_code) DO UPDATE SET provider = excluded.provider`;
+    await this.#accounts.run('DELETE FROM device_provider WHERE device_code NOT IN (SELECT "deviceCode" FROM "deviceCode")');
+    await this.#accounts.run(sql, provider, userCode, normalized, userId);
   }
 
   /** Returns the provider of the session that approved a device; null if the person had signed in at the gateway. */
-  providerOfDevice(deviceCode: string): string | null {
-    const found = this.#sqlite.prepare("SELECT provider FROM device_provider WHERE device_code = ?").pluck().get(deviceCode);
-    return (found as string | null | undefined) ?? null;
+  async providerOfDevice(deviceCode: string): Promise<string | null> {
+    const sql = "SELECT provider FROM device_provider WHERE device_code = ?";
+    return (await this.#accounts.query<{ provider: string | null }>(sql, deviceCode))[0]?.provider ?? null;
   }
 
   /** Returns the origins of providers if they may be in private networks, where the library contacts only trusted origins. */
@@ -90,18 +89,21 @@ export class Companies {
     return [...new Set(urls.map((url) => new URL(url).origin))];
   }
 
-  #forgetOthers(providers: readonly CompanyProvider[], unreadable: readonly string[]): void {
+  async #forgetOthers(known: readonly Company[], providers: readonly CompanyProvider[], unreadable: readonly string[]): Promise<void> {
     const issuers = new Map(providers.map(({ id, issuer }) => [id, issuer]));
-    const known = this.#sqlite.prepare("SELECT provider, issuer FROM company").all() as { provider: string; issuer: string }[];
     for (const { provider, issuer } of known) {
       const tenantId = provider.slice(0, provider.lastIndexOf("."));
-      if (issuers.get(provider) === issuer || unreadable.includes(tenantId)) continue;
-      this.#sqlite.prepare("DELETE FROM session WHERE provider = ?").run(provider);
-      this.#sqlite.prepare("DELETE FROM account WHERE providerId = ?").run(provider);
-      this.#sqlite.prepare("DELETE FROM company WHERE provider = ?").run(provider);
+      if (issuers.get(provider) === issuer || unreadable.includes(tenantId)) {
+        issuers.delete(provider);
+        continue;
+      }
+      await this.#accounts.transact([
+        { sql: "DELETE FROM company WHERE provider = ? AND issuer = ?", params: [provider, issuer], isCondition: true },
+        statement("DELETE FROM session WHERE provider = ?", provider),
+        statement('DELETE FROM account WHERE "providerId" = ?', provider),
+      ]);
     }
-    const add = this.#sqlite.prepare("INSERT OR IGNORE INTO company VALUES (?, ?)");
-    for (const [provider, issuer] of issuers) add.run(provider, issuer);
+    for (const company of issuers) await this.#accounts.run("INSERT INTO company VALUES (?, ?) ON CONFLICT DO NOTHING", ...company);
   }
 }
 

@@ -54,15 +54,15 @@ const invitationRequest = z.object({ token: z.string().min(1).max(500) });
 /** The gateway's own endpoints: access tokens, sessions, and joining a tenant by invitation. */
 export function endpoints({ gateway, database, refreshTokens, companies, signing }: EndpointsOptions) {
   /** Ends a session. The trigger of the database tells the gateway. */
-  const end = (sessionId: string) => void database.sqlite.prepare("DELETE FROM session WHERE id = ?").run(sessionId);
+  const end = (sessionId: string) => database.endSession("id", sessionId);
 
   /** Finds the caller by refresh token, else by cookie. */
   const callerOf = async (context: GenericEndpointContext, refreshToken?: string): Promise<SignedIn> => {
     if (refreshToken === undefined) return signedIn(context);
-    const owner = refreshTokens.ownerOf(refreshToken, Date.now());
+    const owner = await refreshTokens.ownerOf(refreshToken, Date.now());
     if (owner === null) throw notSignedIn();
     if (owner.isReused) {
-      end(owner.sessionId);
+      await end(owner.sessionId);
       throw new APIError("UNAUTHORIZED", {
         code: "REFRESH_REUSED",
         message: "The refresh token was used before, so this session was ended. Sign in again.",
@@ -84,7 +84,7 @@ export function endpoints({ gateway, database, refreshTokens, companies, signing
         const role = await asked(() => gateway.ask("membership", { ...personOf({ user, session }), tenantId }));
         if (role === null) throw new APIError("FORBIDDEN", { code: "NOT_A_MEMBER", message: "You are not a member of this tenant." });
         // A token that was not given must not use up the refresh token.
-        const next = refreshToken === undefined ? null : refreshTokens.replace(refreshToken, Date.now());
+        const next = refreshToken === undefined ? null : await refreshTokens.replace(refreshToken, Date.now());
         const accessToken = await signJWT(context, { options: signing, payload: claimsOf({ user, session }, tenantId) });
         return context.json({ accessToken, expiresIn: TOKEN_LIFETIME_S, ...(next === null ? {} : { refreshToken: next }) });
       }),
@@ -102,7 +102,7 @@ export function endpoints({ gateway, database, refreshTokens, companies, signing
         const { user, session: current } = await callerOf(context, refreshToken);
         const sessions = visible(await context.context.internalAdapter.listSessions(user.id), current);
         const ending = sessions.filter((session) => (others ? session.id !== current.id : session.id === (id ?? current.id)));
-        for (const session of ending) end(session.id);
+        for (const session of ending) await end(session.id);
         return context.json({ ended: ending.length });
       }),
       invitation: createAuthEndpoint("/invitation", { method: "POST", body: invitationRequest }, async (context) => {
@@ -131,7 +131,7 @@ export function endpoints({ gateway, database, refreshTokens, companies, signing
       }),
       linkedProviders: createAuthEndpoint("/providers/linked", { method: "GET" }, async (context) => {
         const { user } = await signedIn(context);
-        return context.json({ providers: companies.ofPerson(user.id).map(shownProvider) });
+        return context.json({ providers: (await companies.ofPerson(user.id)).map(shownProvider) });
       }),
     },
   } satisfies BetterAuthPlugin;
@@ -158,7 +158,7 @@ export async function checkSignIn(context: GenericEndpointContext, companies: Co
   if (NEEDS_OWN_SIGN_IN.test(path) && (await signedIn(context)).session.provider) throw ownSignInRequired();
   if (!NEEDS_RECENT_SIGN_IN.has(path)) return;
   const { user, session } = await signedIn(context);
-  if (path === "/device/approve") companies.noteApproval(String(body?.userCode), user.id, session.provider ?? null);
+  if (path === "/device/approve") await companies.noteApproval(String(body?.userCode), user.id, session.provider ?? null);
   const age = Date.now() - new Date(session.createdAt).getTime();
   if (age <= LIMITS.stepUpTime && (session.mfa || user.twoFactorEnabled !== true)) return;
   throw new APIError("FORBIDDEN", { code: "STEP_UP_REQUIRED", message: "Your last sign-in was too long ago. Sign in again." });

@@ -7,8 +7,8 @@ export interface HttpHandlerOptions {
   readonly publicUrl: string;
   readonly proxyKey: string;
   readonly handle: (request: Request) => Promise<Response>;
-  /** Called after each request, before its response is sent. */
-  readonly onHandled: () => void;
+  /** Called after each request. The response waits for it. */
+  readonly onHandled: () => Promise<void>;
   readonly onError: (error: unknown) => void;
 }
 

@@ -14,11 +14,16 @@ import { httpHandler } from "./http-handler.ts";
 import type { IdentitySettings, ToIdentity } from "./protocol.ts";
 import { RateLimits } from "./rate-limits.ts";
 import { RefreshTokens } from "./refresh-tokens.ts";
-import { readSecrets } from "./secrets.ts";
+import { readSecrets, SECRETS_FILE } from "./secrets.ts";
 import { SignInEvents } from "./sign-in-events.ts";
+import type { AccountStore } from "./store/account-store.ts";
+import { DATABASE_FILE } from "./store/sqlite-accounts.ts";
+import { SqliteStore } from "./store/sqlite-store.ts";
 
 const SWEEP_MS = 600_000;
 const RETRY_MS = 5000;
+/** Interval at which a process of a cluster reports what another one has left, or an operator has changed, in ms. */
+const REPORT_MS = 1000;
 const LOOPBACK = "127.0.0.1";
 
 // Nobody else on this machine may read the accounts and their secrets.
@@ -46,54 +51,60 @@ async function startAtLast(settings: IdentitySettings): Promise<void> {
 }
 
 async function start(settings: IdentitySettings): Promise<void> {
-  const { folder } = settings;
+  const { folder, databaseUrl } = settings;
   mkdirSync(folder, { recursive: true });
   closeToOthers(folder);
-  const database = new IdentityDatabase(join(folder, "identity.db"));
+  const store =
+    databaseUrl === null
+      ? new SqliteStore(join(folder, DATABASE_FILE))
+      : new (await import("./store/postgres-store.ts")).PostgresStore(databaseUrl);
   try {
-    await serve(settings, database);
+    await serve(settings, await store.starting((isNew) => setUp(settings, store, isNew)));
   } catch (error) {
-    database.sqlite.close();
+    await store.close();
     throw error;
   }
 }
 
-async function serve(settings: IdentitySettings, database: IdentityDatabase): Promise<void> {
-  const { folder, publicUrl, proxyKey } = settings;
-  const secrets = readSecrets(join(folder, "secrets.json"), database.isNew);
-  const refreshTokens = new RefreshTokens(database.sqlite);
-  const events = new SignInEvents(database.sqlite, gateway, onError);
+/** Creates the secrets, the tables and the first signing key, as far as they do not exist. */
+async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boolean) {
+  const secrets = readSecrets(join(settings.folder, SECRETS_FILE), isNew);
+  const database = new IdentityDatabase(store);
+  const refreshTokens = new RefreshTokens(store);
+  const events = new SignInEvents(store, gateway, onError);
   // The library has no option for the requests that it sends to the providers of companies. Nothing else in this process uses `fetch`.
   globalThis.fetch = restrictedFetch(settings.providerNetworks);
-  const companies = new Companies(database.sqlite, gateway, settings.providerNetworks);
+  const companies = new Companies(store, gateway, settings.providerNetworks);
   const limits = new RateLimits(Date.now);
   const auth = createAuth({ settings, secrets, database, refreshTokens, companies, events, limits, gateway, onProblem: log });
   const { runMigrations, compileMigrations } = await getMigrations(auth.options);
-  database.keepBefore((await auth.$context).version, await compileMigrations());
+  store.beforeMigration((await auth.$context).version, await compileMigrations());
   await runMigrations();
-  database.finish();
-  events.finish();
-  database.sweep(Date.now());
+  await store.finish();
+  await database.sweep(Date.now());
   await auth.api.signJWT({ body: { payload: {} } }).catch((error: Error) => {
     throw new Error(
       `The signing key cannot be decrypted with secrets.json. Restore the file from the backup of the database. ${error.message}`,
     );
   });
-  const report = () => {
-    const sessionIds = database.takeEnded(Date.now());
-    if (sessionIds.length > 0) gateway.tell({ type: "ended", sessionIds });
-    events.send();
-  };
+  return { auth, database, events, companies, limits };
+}
+
+async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<ReturnType<typeof setUp>>): Promise<void> {
+  const { auth, database, events, companies, limits } = parts;
+  const { store } = database;
+  const report = reporter(store, events);
   const refreshCompanies = () => companies.refresh().then(report, onError);
   const handle = async (request: Request) => {
     // An operator may have confirmed or removed a mail domain.
     if (isCompanySignIn(request)) await companies.refresh();
     return limits.reported(() => auth.handler(request));
   };
+  const ended = await database.recentlyEnded(Date.now());
   const server = createServer(httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));
   await once(server.listen({ host: LOOPBACK, port: 0 }), "listening");
   server.on("error", onError);
-  gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended: database.takeEnded(Date.now()) });
+  gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
   gateway.onCompaniesChanged = refreshCompanies;
   gateway.onErase = (userIds) => {
@@ -107,14 +118,34 @@ async function serve(settings: IdentitySettings, database: IdentityDatabase): Pr
     );
   };
   await refreshCompanies();
-  setInterval(() => {
+  // The disk may be full.
+  setInterval(() => database.sweep(Date.now()).catch(onError), SWEEP_MS).unref();
+  if (store.isShared) void repeat(report, REPORT_MS);
+}
+
+/** Returns a function that reports ended sessions and events to the gateway. It never rejects: the next call reports what is left. */
+function reporter(store: AccountStore, events: SignInEvents): () => Promise<void> {
+  let isFailing = false;
+  return async () => {
     try {
-      database.sweep(Date.now());
+      await store.announceEnded(async (sessionIds) => {
+        gateway.tell({ type: "ended", sessionIds });
+        if (store.isShared) await gateway.ask("announce", { sessionIds });
+      });
+      isFailing = false;
+      events.send();
     } catch (error) {
-      // The disk may be full.
-      onError(error);
+      if (!isFailing) onError(error);
+      isFailing = true;
     }
-  }, SWEEP_MS).unref();
+  };
+}
+
+async function repeat(task: () => Promise<void>, pauseMs: number): Promise<void> {
+  for (;;) {
+    await delay(pauseMs, undefined, { ref: false });
+    await task();
+  }
 }
 
 /** Takes the folder away from other users, for instance after it was copied from a backup. */

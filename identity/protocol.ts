@@ -8,8 +8,10 @@ export interface IdentitySettings {
   readonly type: "start";
   /** URL at which people reach the gateway, without a trailing slash. */
   readonly publicUrl: string;
-  /** Folder of the database and its secrets. */
+  /** Folder of the secrets, and of the database unless there is `databaseUrl`. */
   readonly folder: string;
+  /** Database of the cluster, which has the accounts of all its gateways; null if the gateway is alone. */
+  readonly databaseUrl: string | null;
   /** Value of the header `PROXY_KEY_HEADER` in requests of the gateway. All others are rejected. */
   readonly proxyKey: string;
   /** Mail server; null to send no mail. */
@@ -70,6 +72,8 @@ export interface Questions {
   readonly membership: { readonly question: SignedInPerson & { readonly tenantId: string }; readonly answer: string | null };
   /** Records an event in the journals of the person's tenants. */
   readonly record: { readonly question: { readonly event: SignInEvent }; readonly answer: true };
+  /** Tells the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
+  readonly announce: { readonly question: { readonly sessionIds: readonly string[] }; readonly answer: true };
   /** The tenants of a person. */
   readonly tenants: { readonly question: SignedInPerson; readonly answer: readonly TenantOfPerson[] };
   /** The sign-in providers of all companies. */

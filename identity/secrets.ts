@@ -7,6 +7,8 @@ export interface Secret {
   readonly value: string;
 }
 
+/** Name of the file in the folder of the identity process. */
+export const SECRETS_FILE = "secrets.json";
 const BYTES = 32;
 
 /**

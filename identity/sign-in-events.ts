@@ -1,46 +1,9 @@
-import type { Database } from "better-sqlite3";
-import { NOW } from "./database.ts";
 import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
-import type { AccountChange, SignInEvent } from "./protocol.ts";
+import type { SignInEvent } from "./protocol.ts";
+import { type AccountStore, statement } from "./store/account-store.ts";
 
-/**
- * - `sign_in_event`: events that the gateway has not recorded yet
- * - `signed_in`: sessions whose beginning was noted, so that it happens once
- */
-const TABLES = `
-  CREATE TABLE IF NOT EXISTS sign_in_event (
-    position INTEGER PRIMARY KEY AUTOINCREMENT,
-    kind TEXT NOT NULL,
-    user_id TEXT NOT NULL,
-    session_id TEXT,
-    address TEXT,
-    second_factor INTEGER NOT NULL,
-    time INTEGER NOT NULL
-  );
-  CREATE TABLE IF NOT EXISTS signed_in (session_id TEXT PRIMARY KEY) WITHOUT ROWID;
-`;
 const INSERT = "INSERT INTO sign_in_event (kind, user_id, session_id, address, second_factor, time)";
-const TWO_FACTOR = "UPDATE OF twoFactorEnabled ON user";
-
-/** Returns a trigger that notes a change of an account. `user` is the column with the ID of the person. */
-const changeTrigger = (kind: AccountChange, event: string, user: string) => `
-  DROP TRIGGER IF EXISTS ${kind};
-  CREATE TRIGGER ${kind} AFTER ${event} BEGIN ${INSERT} VALUES ('${kind}', ${user}, NULL, NULL, 0, ${NOW}); END;
-`;
-/** Sessions end, and accounts change, in many ways, so the database notes it. */
-const TRIGGERS = `
-  DROP TRIGGER IF EXISTS signed_out;
-  CREATE TRIGGER signed_out AFTER DELETE ON session WHEN old.id IN (SELECT session_id FROM signed_in) BEGIN
-    DELETE FROM signed_in WHERE session_id = old.id;
-    ${INSERT} VALUES (CASE WHEN julianday(old.expiresAt) < julianday('now') THEN 'expired' ELSE 'signed_out' END, old.userId, old.id, NULL, 0, ${NOW});
-  END;
-  ${changeTrigger("password_changed", "UPDATE OF password ON account WHEN new.password IS NOT old.password", "new.userId")}
-  ${changeTrigger("passkey_added", "INSERT ON passkey", "new.userId")}
-  ${changeTrigger("passkey_removed", "DELETE ON passkey", "old.userId")}
-  ${changeTrigger("two_factor_enabled", `${TWO_FACTOR} WHEN new.twoFactorEnabled = 1 AND old.twoFactorEnabled IS NOT 1`, "new.id")}
-  ${changeTrigger("two_factor_disabled", `${TWO_FACTOR} WHEN old.twoFactorEnabled = 1 AND new.twoFactorEnabled IS NOT 1`, "new.id")}
-`;
-
+const NEXT = "SELECT * FROM sign_in_event ORDER BY position LIMIT 1";
 /** Time limit for recording an event in all journals of a person, in ms. */
 const RECORD_MS = 60_000;
 /** Delay before an event is sent again that could not be recorded, in ms. */
@@ -58,67 +21,67 @@ interface Row {
 
 /** Reports sign-ins, failed ones and their ends to the gateway. Keeps each event until it is recorded, also across restarts. */
 export class SignInEvents {
-  readonly #sqlite: Database;
+  readonly #store: AccountStore;
   readonly #gateway: GatewayLink;
   readonly #onError: (error: unknown) => void;
   #isSending = false;
+  /** Whether events may have been added since the last look. */
+  #isWanted = false;
   /** Last event that was recorded. It may still be stored if the disk is full. */
   #recorded = 0;
 
-  constructor(sqlite: Database, gateway: GatewayLink, onError: (error: unknown) => void) {
-    this.#sqlite = sqlite;
+  constructor(store: AccountStore, gateway: GatewayLink, onError: (error: unknown) => void) {
+    this.#store = store;
     this.#gateway = gateway;
     this.#onError = onError;
-    sqlite.exec(TABLES);
-  }
-
-  /** Completes the tables, once the library has created its own. */
-  finish(): void {
-    this.#sqlite.exec(TRIGGERS);
   }
 
   /** Notes that a session has begun, unless that was noted before. */
-  addSession({ sessionId, userId, address, secondFactor }: Omit<SignInEvent, "kind" | "time">): void {
-    this.#sqlite.transaction(() => {
-      const { changes } = this.#sqlite.prepare("INSERT OR IGNORE INTO signed_in VALUES (?)").run(sessionId);
-      if (changes === 0) return;
-      this.#sqlite.prepare(`${INSERT} VALUES ('signed_in', ?, ?, ?, ?, ${NOW})`).run(userId, sessionId, address, Number(secondFactor));
-    })();
+  async addSession({ sessionId, userId, address, secondFactor }: Omit<SignInEvent, "kind" | "time">): Promise<void> {
+    await this.#store.transact([
+      { sql: "INSERT INTO signed_in VALUES (?) ON CONFLICT DO NOTHING", params: [sessionId], isCondition: true },
+      statement(`${INSERT} VALUES ('signed_in', ?, ?, ?, ?, ?)`, userId, sessionId, address, Number(secondFactor), Date.now()),
+    ]);
   }
 
   /** Notes that somebody has failed to sign in: with a wrong password for an email address, or a wrong code for a user. */
-  addFailure(column: "email" | "id", value: string, address: string | null): void {
+  async addFailure(column: "email" | "id", value: string, address: string | null): Promise<void> {
     // Without an account, nobody has a journal for it.
-    const sql = `${INSERT} SELECT 'failed', id, NULL, ?, ?, ${NOW} FROM user WHERE ${column} = ?`;
-    this.#sqlite.prepare(sql).run(address, Number(column === "id"), value);
+    const sql = `${INSERT} SELECT 'failed', id, NULL, ?, ?, ? FROM "user" WHERE ${column} = ?`;
+    await this.#store.run(sql, address, Number(column === "id"), Date.now(), value);
   }
 
   /** Sends what has happened, in the background. */
   send(): void {
-    if (this.#isSending) return;
-    this.#isSending = true;
-    this.#sendAll().then(
-      () => {
-        this.#isSending = false;
-      },
-      (error: unknown) => {
-        this.#isSending = false;
-        // The gateway logs its own failures.
-        if (!(error instanceof NoAnswerError)) this.#onError(error);
-        setTimeout(() => this.send(), RETRY_MS).unref();
-      },
-    );
+    this.#isWanted = true;
+    if (!this.#isSending) void this.#sendWhileWanted();
   }
 
-  async #sendAll(): Promise<void> {
-    for (;;) {
-      const row = this.#sqlite.prepare("SELECT * FROM sign_in_event ORDER BY position LIMIT 1").get() as Row | undefined;
-      if (row === undefined) return;
-      const { position, kind, user_id: userId, session_id: sessionId, address, second_factor: secondFactor, time } = row;
-      const event = { kind, userId, sessionId, address, secondFactor: secondFactor === 1, time };
-      if (position > this.#recorded) await this.#gateway.ask("record", { event }, RECORD_MS);
-      this.#recorded = position;
-      this.#sqlite.prepare("DELETE FROM sign_in_event WHERE position = ?").run(position);
+  async #sendWhileWanted(): Promise<void> {
+    this.#isSending = true;
+    try {
+      while (this.#isWanted) {
+        this.#isWanted = false;
+        // One process sends at a time, so that each event is recorded once and in order.
+        if ((await this.#store.query(NEXT)).length > 0) await this.#store.alone("events", () => this.#sendNext());
+      }
+    } catch (error) {
+      // The gateway logs its own failures.
+      if (!(error instanceof NoAnswerError)) this.#onError(error);
+      setTimeout(() => this.send(), RETRY_MS).unref();
+    } finally {
+      this.#isSending = false;
     }
+  }
+
+  async #sendNext(): Promise<void> {
+    const [row] = await this.#store.query<Row>(NEXT);
+    if (row === undefined) return;
+    const { position, kind, user_id: userId, session_id: sessionId, address, second_factor: secondFactor, time } = row;
+    const event = { kind, userId, sessionId, address, secondFactor: secondFactor === 1, time };
+    if (position !== this.#recorded) await this.#gateway.ask("record", { event }, RECORD_MS);
+    this.#recorded = position;
+    await this.#store.run("DELETE FROM sign_in_event WHERE position = ?", position);
+    this.#isWanted = true;
   }
 }

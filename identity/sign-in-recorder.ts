@@ -14,11 +14,11 @@ export function signInRecorder(events: SignInEvents) {
     const address = context.headers?.get(ADDRESS_HEADER) || null;
     if (newSession) {
       const { id, userId, mfa } = newSession.session as typeof newSession.session & { readonly mfa?: boolean };
-      events.addSession({ sessionId: id, userId, address, secondFactor: mfa === true });
+      await events.addSession({ sessionId: id, userId, address, secondFactor: mfa === true });
     }
     if (!isAPIError(returned) || returned.status !== "UNAUTHORIZED") return;
-    if (path === "/sign-in/email") events.addFailure("email", String(body?.email ?? "").toLowerCase(), address);
-    if (CODES.has(path)) events.addFailure("id", await halfSignedIn(context), address);
+    if (path === "/sign-in/email") await events.addFailure("email", String(body?.email ?? "").toLowerCase(), address);
+    if (CODES.has(path)) await events.addFailure("id", await halfSignedIn(context), address);
   });
   return { id: "sign-in-recorder", hooks: { after: [{ matcher: () => true, handler }] } } satisfies BetterAuthPlugin;
 }

@@ -11,7 +11,7 @@ import type { SessionParts } from "./session-parts.ts";
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
   identity: BuiltinIdentity,
-  { config, storage, gate, now, observer: { warn } }: Core,
+  { config, storage, gate, gateways, now, observer: { warn } }: Core,
   { access, invitations, members, companies, autoJoin, memberships: index, memberChanges: changes, platform, roleChanges }: Services,
   { directory: sessions }: SessionParts,
 ): Promise<string | null> {
@@ -35,7 +35,7 @@ export async function startAccounts(
   };
   startIdentity({ identity, invitations, operators, members, companies, index, sessions, storage, admit, onEnded });
   try {
-    return await noticeOf(operators, identity.publicUrl);
+    return await noticeOf(operators, identity.publicUrl, gateways.isCluster);
   } catch (error) {
     // Members can sign in all the same.
     warn("", "", "reading the operators failed", error);
@@ -43,9 +43,9 @@ export async function startAccounts(
   }
 }
 
-async function noticeOf(operators: Operators, publicUrl: string): Promise<string | null> {
+async function noticeOf(operators: Operators, publicUrl: string, isCluster: boolean): Promise<string | null> {
   await operators.complete();
-  const link = await operators.firstLink(publicUrl);
+  const link = await operators.firstLink(publicUrl, isCluster);
   if (link !== null) return `Nobody has an account yet. Open this link within 24 hours to become the first owner:\n  ${link}`;
   if (await operators.exist()) return null;
   return "The members of this gateway have no operator with an account here. To invite one, run: diminuendo operator invite";

@@ -4,6 +4,7 @@ import { AgentCatalogue } from "../agents/catalogue.ts";
 import { ASSISTANT, assistantFor } from "../agents/default-assistant.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import { type Config, ConfigError } from "../config/environment.ts";
+import { ALONE, type Gateways } from "../foundation/gateways.ts";
 import { ownVersion } from "../foundation/own-version.ts";
 import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
 import { createLogger, type Logger, standardOutputAnd } from "../observability/logger.ts";
@@ -46,8 +47,8 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     queueMicrotask(() => process.exit(EXIT_RESTART));
   });
   if (cluster !== null) (await import("../cluster/guard/guard-agents.ts")).guardAgents(cluster, log);
-  const identity = await identityFor(config, log);
-  const verifier = identity ?? (await verifierFor(config, log));
+  const identity = await identityFor(config, cluster ?? ALONE, log);
+  const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, log));
   const app = await startApp({
     config,
     listener,
@@ -103,17 +104,23 @@ async function configuredAgents({ agentsFile, podium }: Config): Promise<AgentsF
   throw new ConfigError([`PODIUM_URL: must be set, because agents of AGENTS_FILE run on Podium: ${onPodium.join(", ")}.`]);
 }
 
-async function identityFor({ builtinIdentity, dataDir }: Config, log: Logger): Promise<BuiltinIdentity | null> {
+async function identityFor(
+  { builtinIdentity, dataDir, cluster }: Config,
+  gateways: Gateways,
+  log: Logger,
+): Promise<BuiltinIdentity | null> {
   if (builtinIdentity === null) return null;
   const { BuiltinIdentity } = await import("../identity/builtin-identity.ts");
-  return BuiltinIdentity.open({ config: builtinIdentity, dataDir, log, now: Date.now });
+  const { filesDir = dataDir, databaseUrl = null } = cluster ?? {};
+  return BuiltinIdentity.open({ config: builtinIdentity, filesDir, databaseUrl, gateways, log, now: Date.now });
 }
 
-async function verifierFor(config: Config, log: Logger): Promise<TokenVerifier> {
-  const { authUrl, dataDir, devMode } = config;
+async function verifierFor(config: Config, gateways: Gateways, log: Logger): Promise<TokenVerifier> {
+  const { authUrl, devMode } = config;
   if (devMode || authUrl === null) return devVerifier;
   const { openTokenVerifier } = await import("../people/auth/token-verifier.ts");
-  return openTokenVerifier({ issuer: authUrl, config, dataDir, log, isPrepared: true, now: Date.now });
+  const dataDir = config.cluster?.filesDir ?? config.dataDir;
+  return openTokenVerifier({ issuer: authUrl, config, dataDir, gateways, log, isPrepared: true, now: Date.now });
 }
 
 async function telemetryFor({ otlp, serviceName }: Config, version: string, metrics: Metrics): Promise<Telemetry> {

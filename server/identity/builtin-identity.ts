@@ -1,6 +1,6 @@
-import { join } from "node:path";
 import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../../identity/protocol.ts";
 import type { BuiltinIdentityConfig } from "../config/builtin-identity.ts";
+import type { Gateways } from "../foundation/gateways.ts";
 import type { Logger } from "../observability/logger.ts";
 import { audienceFile } from "../people/auth/audience-file.ts";
 import { AudienceGuard } from "../people/auth/audience-guard.ts";
@@ -9,11 +9,16 @@ import { IssuerKeys } from "../people/auth/issuer-keys.ts";
 import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Claims } from "../request/membership.ts";
+import { identityFolder } from "./identity-folder.ts";
 import { type Answers, OwnIdentity } from "./own-identity.ts";
 
 export interface BuiltinIdentityOptions {
   readonly config: BuiltinIdentityConfig;
-  readonly dataDir: string;
+  /** Folder of the files that all gateways share. */
+  readonly filesDir: string;
+  /** Database of the cluster; null if the gateway is alone. */
+  readonly databaseUrl: string | null;
+  readonly gateways: Gateways;
   readonly log: Logger;
   /** Unix milliseconds. */
   readonly now: () => number;
@@ -21,7 +26,7 @@ export interface BuiltinIdentityOptions {
 
 /** Dependencies that exist only after the verifier. */
 export interface IdentityStart {
-  readonly answers: Answers;
+  readonly answers: Omit<Answers, "announce">;
   readonly onEnded: (sessionId: string) => void;
 }
 
@@ -35,6 +40,8 @@ export interface IdentityAddress {
 const RETRY_MS = 2000;
 /** Average minimum time between searches for unknown keys, in ms. They cost little, as the process is on the same machine. */
 const SEARCH_PAUSE_MS = 500;
+/** News of sessions that have ended. */
+const ENDED = "identity/ended";
 
 /** The gateway as the issuer of its own tokens. Verifies them, and knows where the identity process is. */
 export class BuiltinIdentity implements TokenVerifier {
@@ -69,9 +76,9 @@ export class BuiltinIdentity implements TokenVerifier {
   }
 
   static async open(options: BuiltinIdentityOptions): Promise<BuiltinIdentity> {
-    const { config, dataDir, log } = options;
+    const { config, filesDir, log } = options;
     const issuer = `${config.publicUrl}${AUTH_PATH}`;
-    const file = audienceFile(dataDir);
+    const file = audienceFile(filesDir);
     const clock = () => performance.now();
     return new BuiltinIdentity(options, await AudienceGuard.open({ configured: [AUDIENCE], issuer, file, log, clock }));
   }
@@ -82,8 +89,14 @@ export class BuiltinIdentity implements TokenVerifier {
 
   /** Starts the process. */
   start({ answers, onEnded }: IdentityStart): void {
-    const { config, dataDir, log } = this.#options;
-    this.#process = new OwnIdentity({ ...config, folder: join(dataDir, "identity"), answers, onEnded, log });
+    const { config, filesDir, databaseUrl, gateways, log } = this.#options;
+    // Subscribe first: the process then reads the sessions that have ended before.
+    gateways.subscribe<readonly string[]>(ENDED, (sessionIds) => {
+      for (const sessionId of sessionIds) onEnded(sessionId);
+    });
+    const announce: Answers["announce"] = ({ sessionIds }) => gateways.publish(ENDED, sessionIds).then(() => true);
+    const folder = identityFolder(filesDir);
+    this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce }, onEnded, log });
   }
 
   /** Reports that sign-in providers of companies have changed. */

@@ -46,11 +46,15 @@ export class Operators {
     return accepted.tenantId;
   }
 
-  /** Returns a link by which the first person becomes operator and owner, and ends earlier ones; null if any tenant has members. */
-  async firstLink(publicUrl: string): Promise<string | null> {
+  /**
+   * Returns a link by which the first person becomes operator and owner; null if any tenant has members.
+   *
+   * @param keepsEarlier whether earlier links work until one is used, as each gateway of a cluster prints its own
+   */
+  async firstLink(publicUrl: string, keepsEarlier = false): Promise<string | null> {
     const { invitations, index } = this.#options;
     if (!(await index.isEmpty())) return null;
-    return joinLink(publicUrl, (await invitations.create(FIRST_TENANT, BY_GATEWAY)).token);
+    return joinLink(publicUrl, (await invitations.create(FIRST_TENANT, BY_GATEWAY, keepsEarlier)).token);
   }
 
   /** Whether there is an operator. */

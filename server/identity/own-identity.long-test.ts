@@ -15,6 +15,7 @@ test("a killed process comes back, also if its port is taken meanwhile, and answ
     "may-join": async () => false,
     accept: async () => null,
     membership: async () => null,
+    announce: async () => true as const,
     record: async () => true as const,
     tenants: async () => [],
     companies: async () => ({ providers: [], unreadable: [], offered: [] }),
@@ -23,6 +24,7 @@ test("a killed process comes back, also if its port is taken meanwhile, and answ
   const options = {
     publicUrl: "http://localhost:1",
     folder,
+    databaseUrl: null,
     smtpUrl: null,
     mailFrom: "",
     isOpen: false,

@@ -11,7 +11,7 @@ import { logIdentityLine } from "./identity-log.ts";
 export type Answers = { readonly [Kind in keyof Questions]: (question: Questions[Kind]["question"]) => Promise<Questions[Kind]["answer"]> };
 
 export interface OwnIdentityOptions
-  extends Pick<IdentitySettings, "publicUrl" | "folder" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks"> {
+  extends Pick<IdentitySettings, "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks"> {
   readonly answers: Answers;
   /** Called with each session that has ended. */
   readonly onEnded: (sessionId: string) => void;
@@ -86,7 +86,7 @@ export class OwnIdentity {
   }
 
   #start(): ChildProcess {
-    const { publicUrl, folder, smtpUrl, mailFrom, isOpen, providerNetworks, log } = this.#options;
+    const { publicUrl, folder, databaseUrl, smtpUrl, mailFrom, isOpen, providerNetworks, log } = this.#options;
     const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
     const child = spawn(process.execPath, [...FLAGS, PROGRAM], {
       env: { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE, NODE_ENV: "production" },
@@ -97,7 +97,7 @@ export class OwnIdentity {
     const send = (message: ToIdentity) => sendTo(child, message);
     child.on("message", (message: FromIdentity) => this.#receive(message, send));
     createInterface({ input: child.stderr as NonNullable<typeof child.stderr> }).on("line", (line) => logIdentityLine(log, line));
-    send({ type: "start", publicUrl, folder, smtpUrl, mailFrom, isOpen, providerNetworks, proxyKey: this.proxyKey });
+    send({ type: "start", publicUrl, folder, databaseUrl, smtpUrl, mailFrom, isOpen, providerNetworks, proxyKey: this.proxyKey });
     return child;
   }
 

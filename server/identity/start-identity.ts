@@ -5,7 +5,6 @@ import { GatewayError } from "../request/gateway-error.ts";
 import type { BuiltinIdentity, IdentityStart } from "./builtin-identity.ts";
 import { Memberships, type MembershipsOptions } from "./memberships.ts";
 import type { Operators } from "./operators.ts";
-import type { Answers } from "./own-identity.ts";
 import { SignInJournal, type SignInJournalOptions } from "./sign-in-journal.ts";
 
 export interface StartIdentityOptions extends MembershipsOptions {
@@ -24,7 +23,7 @@ export function startIdentity(options: StartIdentityOptions): void {
   const { identity, invitations, operators, storage, companies, admit, onEnded } = options;
   const memberships = new Memberships(options);
   const journal = new SignInJournal({ storage, memberships });
-  const answers: Answers = {
+  const answers: IdentityStart["answers"] = {
     "may-join": async ({ email, invitation }) => (await operators.isOpen(invitation)) || invitations.isOpen(invitation, email),
     accept: async ({ userId, email, invitation }) => {
       const tenantId = await operators.accept(invitation, { userId, email });

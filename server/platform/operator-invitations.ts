@@ -22,6 +22,7 @@ export interface NewOperator {
 /** Time for which an invitation can be accepted, in ms. */
 const LIFETIME_MS = 86_400_000;
 const OPEN = "token_hash = ? AND accepted_by IS NULL AND expires_at > ?";
+const END_OPEN = { sql: "DELETE FROM operator_invitations WHERE accepted_by IS NULL", params: [] };
 
 /**
  * The invitation by which a person becomes an operator, and owner of a tenant. There is one at a time, and it works once.
@@ -39,15 +40,15 @@ export class OperatorInvitations {
     this.#now = now;
   }
 
-  /** Creates an invitation in place of the one before. The token is returned this once. */
-  async create(tenantId: string, origin: Origin): Promise<{ token: string; expiresAt: number }> {
+  /** Creates an invitation in place of those before, unless `keepsEarlier`. The token is returned this once. */
+  async create(tenantId: string, origin: Origin, keepsEarlier = false): Promise<{ token: string; expiresAt: number }> {
     const time = this.#now();
     const token = newToken();
     const expiresAt = time + LIFETIME_MS;
     const id = randomUUID();
     const change = { data: { tenantId }, before: null, after: { tenantId } };
     await this.#database.transact([
-      { sql: "DELETE FROM operator_invitations WHERE accepted_by IS NULL", params: [] },
+      ...(keepsEarlier ? [] : [END_OPEN]),
       {
         sql: "INSERT INTO operator_invitations (id, token_hash, tenant_id, created_at, expires_at) VALUES (?, ?, ?, ?, ?)",
         params: [id, hashOfToken(token), tenantId, time, expiresAt],
@@ -64,7 +65,7 @@ export class OperatorInvitations {
     return (await this.#database.query(sql, [hashOfToken(token), this.#now()])).length > 0;
   }
 
-  /** Makes a person an operator, and uses the invitation up. The same person may repeat this. Returns null if it is not valid. */
+  /** Makes a person an operator, and uses all invitations up. The same person may repeat this. Returns null if it is not valid. */
   async accept(token: string, { userId, email }: Person): Promise<NewOperator | null> {
     if (!isOperatorToken(token)) return null;
     const time = this.#now();
@@ -84,6 +85,7 @@ export class OperatorInvitations {
         { sql: member, params: [userId, hash] },
         { sql: "INSERT OR IGNORE INTO operators (user_id, email, created_at) VALUES (?, ?, ?)", params: [userId, email, time] },
         platformEntry(origin, { type: "operator.joined", subject: `operators/${userId}`, ...change }, time),
+        END_OPEN,
       ]);
     } catch (error) {
       // The person may have accepted it already, and repeats the request because it failed behind this step, or its answer was lost.

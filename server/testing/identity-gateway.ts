@@ -202,9 +202,9 @@ export function deviceGrant(deviceCode: string) {
   return { grant_type: "urn:ietf:params:oauth:grant-type:device_code", client_id: "diminuendo-cli", device_code: deviceCode };
 }
 
-/** Signs a command line in, which a person approves. Returns its refresh token. */
-export async function deviceOf(gateway: IdentityGateway, person: Person): Promise<string> {
-  const device = new Person(gateway.url);
+/** Signs a command line in, which a person approves. Returns its refresh token. @param at the gateway, or the client of the command line */
+export async function deviceOf(at: IdentityGateway | Person, person: Person): Promise<string> {
+  const device = at instanceof Person ? at : new Person(at.url);
   const { body: code } = await device.auth("device/code", { client_id: "diminuendo-cli" });
   expect((await person.auth(`device?user_code=${code.user_code}`)).status).toBe(200);
   expect((await person.auth("device/approve", { userCode: code.user_code })).status).toBe(200);

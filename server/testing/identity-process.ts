@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { type Answers, OwnIdentity } from "../identity/own-identity.ts";
+import { type Answers, OwnIdentity, type OwnIdentityOptions } from "../identity/own-identity.ts";
 import { createLogger } from "../observability/logger.ts";
 import { until } from "./concordance-process.ts";
 import { type Answer, Person } from "./identity-gateway.ts";
@@ -11,7 +11,8 @@ const PUBLIC_URL = "http://localhost:1";
 
 /** An identity process with the test in the place of its gateway. Everybody may join, and is a member of every tenant. */
 export class IdentityProcess {
-  readonly folder: string;
+  /** Location of the accounts from the next start on. */
+  place: Pick<OwnIdentityOptions, "folder" | "databaseUrl">;
   readonly #answers: Partial<Answers>;
   readonly #providerNetworks: readonly string[];
   #identity: OwnIdentity | undefined;
@@ -19,14 +20,14 @@ export class IdentityProcess {
   ended: string[] = [];
 
   private constructor(folder: string, answers: Partial<Answers>, providerNetworks: readonly string[]) {
-    this.folder = folder;
+    this.place = { folder, databaseUrl: null };
     this.#answers = answers;
     this.#providerNetworks = providerNetworks;
   }
 
-  /** Starts a process that ends with the test. */
-  static async start(answers: Partial<Answers> = {}, providerNetworks: readonly string[] = []): Promise<IdentityProcess> {
-    const folder = await mkdtemp(join(tmpdir(), "identity-process-"));
+  /** Starts a process that ends with the test. @param at its folder; a new one by default */
+  static async start(answers: Partial<Answers> = {}, providerNetworks: readonly string[] = [], at?: string): Promise<IdentityProcess> {
+    const folder = at ?? (await mkdtemp(join(tmpdir(), "identity-process-")));
     const started = new IdentityProcess(folder, answers, providerNetworks);
     onTestFinished(async () => {
       await started.#identity?.close();
@@ -34,6 +35,10 @@ export class IdentityProcess {
     });
     await started.restart();
     return started;
+  }
+
+  get folder(): string {
+    return this.place.folder;
   }
 
   get identity(): OwnIdentity {
@@ -53,7 +58,7 @@ export class IdentityProcess {
     this.ended = ended;
     this.#identity = new OwnIdentity({
       publicUrl: PUBLIC_URL,
-      folder: this.folder,
+      ...this.place,
       smtpUrl: null,
       mailFrom: "",
       isOpen: false,
@@ -62,6 +67,7 @@ export class IdentityProcess {
         "may-join": async () => true,
         accept: async () => ({ tenantId: "main", role: "member" }),
         membership: async () => "member",
+        announce: async () => true,
         record: async () => true,
         tenants: async () => [],
         companies: async () => ({ providers: [], unreadable: [], offered: [] }),

@@ -1,7 +1,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import Database from "better-sqlite3";
+import type { Accounts } from "../../../identity/store/account-store.ts";
+import { DATABASE_FILE, SqliteAccounts } from "../../../identity/store/sqlite-accounts.ts";
 import { StorageError } from "../../../log/storage-error.ts";
+import { identityFolder } from "../../identity/identity-folder.ts";
 import { FIRST_TENANT } from "../../identity/operators.ts";
 import { HostDatabase } from "../../platform/host-database.ts";
 import type { PlatformDatabase } from "../../platform/platform-database.ts";
@@ -20,7 +23,7 @@ export interface Host {
    *
    * @throws CommandFailure if there is none
    */
-  accounts(): Database.Database;
+  accounts(): Promise<Accounts>;
   /**
    * Returns a tenant, by default that of a new gateway.
    *
@@ -42,7 +45,7 @@ export function openHost(dataDir: string): Host {
   const database = openPlatform(layout);
   return {
     platform: new HostDatabase(database),
-    accounts: () => openAccounts(layout),
+    accounts: async () => openAccounts(layout),
     tenant: (tenantId) => checkedTenant(layout, tenantId ?? FIRST_TENANT),
     changeRegistry: (tenantId, statements) => changeRegistry(layout, tenantId, statements),
     close: () => database.close(),
@@ -80,10 +83,10 @@ function changeRegistry(layout: Layout, tenantId: string, statements: readonly S
   }
 }
 
-function openAccounts({ root }: Layout): Database.Database {
-  const path = join(root, "identity", "identity.db");
+function openAccounts({ root }: Layout): Accounts {
+  const path = join(identityFolder(root), DATABASE_FILE);
   if (!existsSync(path)) throw new CommandFailure("This gateway has no accounts of its own: people sign in at another provider.");
-  return new Database(path, { fileMustExist: true });
+  return new SqliteAccounts(new Database(path, { fileMustExist: true }));
 }
 
 function checkedTenant({ tenants }: Layout, tenantId: string): string {

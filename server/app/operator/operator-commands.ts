@@ -29,10 +29,9 @@ export const invite: OperatorCommand = async ({ platform, tenant }, { tenantId: 
 export const recover: OperatorCommand = async ({ platform, accounts }, { argument: email }) => {
   const publicUrl = await readFact(platform, "publicUrl");
   if (publicUrl === null) throw new CommandFailure(NO_ACCOUNTS);
-  const database = accounts();
+  const database = await accounts();
   const now = Date.now();
-  const recovery = createRecovery(database, email, now);
-  database.close();
+  const recovery = await createRecovery(database, email, now).finally(() => database.close());
   if (recovery === null) throw new CommandFailure(`There is no account with the address ${JSON.stringify(email)}.`);
   const { userId, token, expiresAt } = recovery;
   await platform.transact([platformEvent(BY_HOST, { type: "account.recovery_created", subject: `accounts/${userId}`, data: {} }, now)]);

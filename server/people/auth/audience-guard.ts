@@ -1,4 +1,6 @@
 import type { AuthenticationConfig } from "../../config/authentication.ts";
+import { ALONE, type Gateways } from "../../foundation/gateways.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import type { Logger } from "../../observability/logger.ts";
 import { type RememberedAudiences, readAudiences, writeAudiences } from "./audience-file.ts";
 import { authFailed } from "./token-claims.ts";
@@ -9,6 +11,8 @@ export interface AudienceGuardOptions {
   issuer: string;
   /** Path of the file that stores the learned audiences. */
   file: string;
+  /** Gateways that share the file; `ALONE` by default. */
+  gateways?: Gateways | undefined;
   log: Logger;
   /** Returns monotonic time in ms. */
   clock: () => number;
@@ -29,6 +33,7 @@ const COMMON = /^(?:account|broker|realm-management)$|^https?:\/\/.+\/userinfo$/
  */
 export class AudienceGuard {
   readonly #options: AudienceGuardOptions;
+  readonly #queue: Queue;
   #remembered: RememberedAudiences;
   /** Accepted audiences; null until the first token is accepted. */
   #expected: readonly string[] | "*" | null;
@@ -40,6 +45,7 @@ export class AudienceGuard {
 
   private constructor(options: AudienceGuardOptions, remembered: RememberedAudiences) {
     this.#options = options;
+    this.#queue = (options.gateways ?? ALONE).queue("audiences");
     this.#remembered = remembered;
     this.#expected = options.configured ?? remembered[keyOf(options.issuer)] ?? null;
   }
@@ -48,11 +54,7 @@ export class AudienceGuard {
   static async open(options: AudienceGuardOptions): Promise<AudienceGuard> {
     const { configured, file, log } = options;
     if (configured !== null) return new AudienceGuard(options, {});
-    const remembered = await readAudiences(file).catch((error: unknown) => {
-      log.error({ error, file }, "failed to read the stored audiences");
-      return {};
-    });
-    const guard = new AudienceGuard(options, remembered);
+    const guard = new AudienceGuard(options, await readOrNone(file, log));
     if (guard.#expected === null) log.warn({ variable: VARIABLE }, `${VARIABLE} is not set: the first accepted token decides`);
     else guard.#announce();
     return guard;
@@ -84,13 +86,24 @@ export class AudienceGuard {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#learning = promise;
     try {
-      const entered = await enter();
-      await this.#remember(audiences);
-      return entered;
+      return await this.#queue.run("", () => this.#learn(audiences, enter));
     } finally {
       this.#learning = undefined;
       resolve();
     }
+  }
+
+  /** Admits the first bearer, unless another gateway has stored another audience meanwhile. */
+  async #learn<T>(audiences: readonly string[], enter: () => Promise<T>): Promise<T> {
+    const { file, issuer, log, gateways } = this.#options;
+    if (gateways?.isCluster) {
+      this.#remembered = await readOrNone(file, log);
+      this.#expected = this.#remembered[keyOf(issuer)] ?? null;
+    }
+    this.check(audiences);
+    const entered = await enter();
+    if (this.#expected === null) await this.#remember(audiences);
+    return entered;
   }
 
   async #remember(audiences: readonly string[]): Promise<void> {
@@ -128,6 +141,13 @@ export class AudienceGuard {
     this.#warnAgainAt = clock() + PAUSE_MS;
     log.warn({ audience, expected: this.#expected, variable: VARIABLE }, "rejected a token for another audience");
   }
+}
+
+function readOrNone(file: string, log: Logger): Promise<RememberedAudiences> {
+  return readAudiences(file).catch((error: unknown) => {
+    log.error({ error, file }, "failed to read the stored audiences");
+    return {};
+  });
 }
 
 /** Removes a trailing slash: providers write their issuer with or without one. */

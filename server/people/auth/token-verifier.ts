@@ -1,4 +1,5 @@
 import type { AuthenticationConfig, IssuerConfig } from "../../config/authentication.ts";
+import type { Gateways } from "../../foundation/gateways.ts";
 import type { Logger } from "../../observability/logger.ts";
 import { audienceFile } from "./audience-file.ts";
 import { AudienceGuard } from "./audience-guard.ts";
@@ -10,7 +11,9 @@ import { JwtVerifier } from "./jwt-verifier.ts";
 export interface TokenVerifierOptions {
   issuer: string;
   config: Omit<AuthenticationConfig, "authUrl">;
+  /** Folder of the stored audiences: `FILES_DIR` in a cluster. */
   dataDir: string;
+  gateways?: Gateways;
   log: Logger;
   /** Whether to fetch the keys immediately, in the background. */
   isPrepared?: boolean;
@@ -35,7 +38,7 @@ export async function openTokenVerifier(options: TokenVerifierOptions): Promise<
 }
 
 async function openVerifier(
-  { dataDir, log, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
+  { dataDir, gateways, log, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
   issuer: string,
   config: IssuerConfig,
   binding: IssuerBinding,
@@ -49,7 +52,7 @@ async function openVerifier(
   return new JwtVerifier({
     issuer,
     keys,
-    audience: await AudienceGuard.open({ configured: config.authAudience, issuer, file: audienceFile(dataDir), log, clock }),
+    audience: await AudienceGuard.open({ configured: config.authAudience, issuer, file: audienceFile(dataDir), gateways, log, clock }),
     claimNames: { tenant: config.authTenantClaim, email: config.authEmailClaim },
     tenant: config.authTenant,
     binding,

@@ -1,0 +1,67 @@
+import { createHash } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import { PostgresDialect, type PostgresPool } from "kysely";
+import type { AccountStore } from "./account-store.ts";
+import { PostgresAccounts } from "./postgres-accounts.ts";
+import { DEFINITIONS, SCHEMA } from "./postgres-tables.ts";
+
+/** Interval at which a process checks whether another one has finished its start, in ms. */
+const WAIT_MS = 100;
+/** Identifies the definitions. The schema has it as its comment once they are applied. */
+const FINGERPRINT = createHash("sha256").update(DEFINITIONS).digest("hex");
+
+/** The database that the identity processes of all gateways share. */
+export class PostgresStore extends PostgresAccounts implements AccountStore {
+  readonly isShared = true;
+  readonly library = {
+    dialect: new PostgresDialect({ pool: { connect: () => this.connect(), end: () => this.close() } as unknown as PostgresPool }),
+    type: "postgres",
+  } as const;
+
+  async starting<Result>(start: (isNew: boolean) => Promise<Result>): Promise<Result> {
+    for (;;) {
+      const started = await this.#ifFree("start", async () => {
+        // Creating needs a privilege that is not needed if an administrator has created the schema.
+        if ((await this.query("SELECT FROM pg_namespace WHERE nspname = ?", SCHEMA)).length === 0)
+          await this.run(`CREATE SCHEMA ${SCHEMA}`);
+        return start(!(await this.tables()).includes("user"));
+      });
+      if (started !== null) return started.result;
+      await delay(WAIT_MS);
+    }
+  }
+
+  /** Keeps no copy: the backups of the cluster's database include the accounts. */
+  beforeMigration(): void {}
+
+  async finish(): Promise<void> {
+    const sql = "SELECT obj_description(oid, 'pg_namespace') AS applied FROM pg_namespace WHERE nspname = ?";
+    const [schema] = await this.query<{ applied: string | null }>(sql, SCHEMA);
+    // Defining triggers locks tables that the other gateways are using.
+    if (schema?.applied !== FINGERPRINT) await this.run(`${DEFINITIONS} COMMENT ON SCHEMA ${SCHEMA} IS '${FINGERPRINT}'`);
+  }
+
+  async alone(name: string, task: () => Promise<void>): Promise<void> {
+    await this.#ifFree(name, task);
+  }
+
+  /** Several processes may announce the same session. None of them returns before the announcement is complete. */
+  async announceEnded(announce: (sessionIds: string[]) => Promise<void>): Promise<void> {
+    const rows = await this.query<{ position: number; id: string }>("SELECT position, id FROM ended_session WHERE NOT is_announced");
+    if (rows.length === 0) return;
+    await announce(rows.map(({ id }) => id));
+    const positions = `{${rows.map(({ position }) => position).join()}}`;
+    await this.run("UPDATE ended_session SET is_announced = true WHERE position = ANY (?)", positions);
+  }
+
+  /** Leaves it to the server's vacuum. */
+  rewrite(): void {}
+
+  /** Runs a task while it holds a lock. Returns null if another process has the lock. */
+  #ifFree<Result>(lock: string, task: () => Promise<Result>): Promise<{ result: Result } | null> {
+    return this.inTransaction(async (connection) => {
+      const { rows } = await connection.query("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1)) AS held", [`${SCHEMA} ${lock}`]);
+      return rows[0].held ? { result: await task() } : null;
+    });
+  }
+}

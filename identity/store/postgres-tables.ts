@@ -1,0 +1,56 @@
+import type { AccountChange } from "../protocol.ts";
+
+/** Schema of all tables, whose names the library chooses. */
+export const SCHEMA = "identity";
+
+const NOW = "floor(extract(epoch FROM clock_timestamp()) * 1000)";
+const INSERT = "INSERT INTO sign_in_event (kind, user_id, session_id, address, second_factor, time)";
+/** Triggers also run in the `psql` of an operator, who has another search path. */
+const TRIGGER_FUNCTION = `RETURNS trigger LANGUAGE plpgsql SET search_path = ${SCHEMA}`;
+const TWO_FACTOR = 'UPDATE OF "twoFactorEnabled" ON "user"';
+
+/** Returns a trigger that notes a change of an account. `user` is the column with the ID of the person. */
+const changeTrigger = (kind: AccountChange, event: string, user: string, condition = "true") => `
+  CREATE OR REPLACE FUNCTION ${kind}() ${TRIGGER_FUNCTION} AS $$
+  BEGIN ${INSERT} VALUES ('${kind}', ${user}, NULL, NULL, 0, ${NOW}); RETURN NULL; END $$;
+  CREATE OR REPLACE TRIGGER ${kind} AFTER ${event} FOR EACH ROW WHEN (${condition}) EXECUTE FUNCTION ${kind}();
+`;
+
+/** The tables and triggers of `sqlite-tables.ts`. `ended_session.is_announced` is true once all gateways have been told. */
+export const DEFINITIONS = `
+  CREATE TABLE IF NOT EXISTS used_code (user_id text NOT NULL, code text NOT NULL, used_at bigint NOT NULL, PRIMARY KEY (user_id, code));
+  CREATE TABLE IF NOT EXISTS failure (rowid bigserial PRIMARY KEY, email text NOT NULL, failed_at bigint NOT NULL);
+  CREATE INDEX IF NOT EXISTS failure_by_email ON failure USING hash (email);
+  CREATE TABLE IF NOT EXISTS ended_session (
+    position bigserial PRIMARY KEY, id text NOT NULL, ended_at bigint NOT NULL, is_announced boolean NOT NULL DEFAULT false
+  );
+  CREATE INDEX IF NOT EXISTS ended_session_to_announce ON ended_session (position) WHERE NOT is_announced;
+  CREATE TABLE IF NOT EXISTS refresh_token (
+    hash text PRIMARY KEY, session_id text NOT NULL REFERENCES session (id) ON DELETE CASCADE, replaced_at bigint
+  );
+  CREATE INDEX IF NOT EXISTS refresh_token_by_session ON refresh_token (session_id);
+  CREATE TABLE IF NOT EXISTS sign_in_event (
+    position bigserial PRIMARY KEY, kind text NOT NULL, user_id text NOT NULL, session_id text, address text,
+    second_factor integer NOT NULL, time bigint NOT NULL
+  );
+  CREATE TABLE IF NOT EXISTS signed_in (session_id text PRIMARY KEY);
+  CREATE TABLE IF NOT EXISTS company (provider text PRIMARY KEY, issuer text NOT NULL);
+  CREATE TABLE IF NOT EXISTS device_provider (device_code text PRIMARY KEY, provider text);
+
+  CREATE OR REPLACE FUNCTION session_ended() ${TRIGGER_FUNCTION} AS $$
+  BEGIN
+    INSERT INTO ended_session (id, ended_at) VALUES (old.id, ${NOW});
+    DELETE FROM "deviceCode" WHERE "userId" = old."userId" AND status = 'approved';
+    DELETE FROM signed_in WHERE session_id = old.id;
+    IF FOUND THEN
+      ${INSERT} VALUES (CASE WHEN old."expiresAt" < now() THEN 'expired' ELSE 'signed_out' END, old."userId", old.id, NULL, 0, ${NOW});
+    END IF;
+    RETURN NULL;
+  END $$;
+  CREATE OR REPLACE TRIGGER session_ended AFTER DELETE ON session FOR EACH ROW EXECUTE FUNCTION session_ended();
+  ${changeTrigger("password_changed", "UPDATE OF password ON account", 'new."userId"', "new.password IS DISTINCT FROM old.password")}
+  ${changeTrigger("passkey_added", "INSERT ON passkey", 'new."userId"')}
+  ${changeTrigger("passkey_removed", "DELETE ON passkey", 'old."userId"')}
+  ${changeTrigger("two_factor_enabled", TWO_FACTOR, "new.id", 'new."twoFactorEnabled" AND old."twoFactorEnabled" IS NOT TRUE')}
+  ${changeTrigger("two_factor_disabled", TWO_FACTOR, "new.id", 'old."twoFactorEnabled" AND new."twoFactorEnabled" IS NOT TRUE')}
+`;

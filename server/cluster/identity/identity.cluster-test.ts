@@ -1,0 +1,107 @@
+import { readdir } from "node:fs/promises";
+import { TOTP } from "otpauth";
+import { expect, test } from "vitest";
+import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import type { AuditPage } from "../../../generated/gateway/types.ts";
+import { until } from "../../testing/concordance-process.ts";
+import type { GatewayProcess } from "../../testing/gateway-process.ts";
+import { type Answer, deviceOf, PASSWORD, Person } from "../../testing/identity-gateway.ts";
+import { TestClient } from "../../testing/test-client.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
+
+const PUBLIC_URL = "http://localhost:1";
+const ENV = { NODE_ENV: "production", HOST: "127.0.0.1", TRUSTED_PROXIES: "127.0.0.1", PUBLIC_URL };
+const EMAIL = "ada@example.com";
+
+/** A browser behind a load balancer that sends each request to the next gateway. */
+class RoamingPerson extends Person {
+  readonly #gateways: readonly GatewayProcess[];
+  #requests = 0;
+
+  constructor(gateways: readonly GatewayProcess[]) {
+    super(PUBLIC_URL);
+    this.#gateways = gateways;
+  }
+
+  override auth(path: string, body?: unknown): Promise<Answer> {
+    return this.send(`${this.#gateways[this.#requests++ % this.#gateways.length]?.url}/auth/${path}`, body, {});
+  }
+}
+
+const get = ({ url }: GatewayProcess, path: string, token: string) => fetch(url + path, { headers: { authorization: `Bearer ${token}` } });
+const statusesOf = (gateways: readonly GatewayProcess[], token: string) =>
+  Promise.all(gateways.map(async (gateway) => (await get(gateway, "/api/v1/me", token)).status));
+const linkOf = ({ output }: GatewayProcess) => output.flatMap((line) => /\/join#(\S+)/.exec(line)?.[1] ?? [])[0] ?? "";
+
+test("people sign in across gateways that started together, and an ended session is over on all, also on a later one", async () => {
+  const cluster = await startTestCluster();
+  const start = async () => {
+    const gateway = await cluster.spawn(ENV);
+    await until("people can sign in", async () => (await fetch(`${gateway.url}/auth/.well-known/jwks.json`)).ok);
+    return gateway;
+  };
+  const [first, second] = await Promise.all([start(), start()]);
+  const both = [first, second];
+  const person = () => new RoamingPerson(both);
+  const opened = () => Promise.all(both.map(async (gateway) => (await person().auth("invitation", { token: linkOf(gateway) })).status));
+  expect(await cluster.query("SELECT FROM identity.jwks")).toHaveLength(1);
+  expect(await opened()).toEqual([200, 200]);
+  const owner = person();
+  await owner.join(linkOf(first), EMAIL);
+  expect(await opened()).toEqual([403, 403]);
+
+  // A device, whose refresh token is replaced once.
+  const refreshToken = await deviceOf(person(), owner);
+  const renewals = await Promise.all(both.map((one) => new RoamingPerson([one]).auth("access-token", { tenantId: "main", refreshToken })));
+  expect(renewals.filter(({ body }) => body.refreshToken !== undefined)).toHaveLength(1);
+  const ofDevice = renewals[0]?.body.accessToken;
+  expect(await statusesOf(both, ofDevice)).toEqual([200, 200]);
+
+  // Signing out at one gateway.
+  const laptop = new RoamingPerson([first]);
+  await laptop.signIn(EMAIL);
+  const ofLaptop = await laptop.token();
+  const socket = await TestClient.connect(second.url, ofLaptop);
+  expect((await laptop.auth("sign-out", {})).status).toBe(200);
+  expect(await statusesOf(both, ofLaptop)).toEqual([401, 401]);
+  expect((await socket.closed).code).toBe(CLOSE_CODES.NOT_AUTHENTICATED);
+
+  // A new password, and a code that works once.
+  const password = `${PASSWORD} again`;
+  expect((await owner.auth("change-password", { currentPassword: PASSWORD, newPassword: password })).status).toBe(200);
+  expect(await statusesOf(both, ofDevice)).toEqual([401, 401]);
+  const secret = new URL((await owner.auth("two-factor/enable", { password })).body.totpURI).searchParams.get("secret") ?? "";
+  const codeOf = (steps: number) => new TOTP({ secret }).generate({ timestamp: Date.now() + steps * 30_000 });
+  const used = codeOf(0);
+  expect((await owner.auth("two-factor/verify-totp", { code: used })).status).toBe(200);
+  const phone = person();
+  expect((await phone.signIn(EMAIL, password)).body).toMatchObject({ twoFactorRedirect: true });
+  expect((await phone.auth("two-factor/verify-totp", { code: used })).body).toMatchObject({ code: "CODE_USED" });
+  await phone.signIn(EMAIL, password);
+  expect((await phone.auth("two-factor/verify-totp", { code: codeOf(1) })).status).toBe(200);
+  const ofPhone = await phone.token();
+
+  // Failures count for the account, whichever gateway sees them.
+  await cluster.query("INSERT INTO identity.failure (email, failed_at) SELECT $1, $2 FROM generate_series(1, 19)", [EMAIL, Date.now()]);
+  const guesses = await Promise.all([...both, ...both].map((one) => new RoamingPerson([one]).signIn(EMAIL, "a wrong password")));
+  expect(guesses.map(({ status }) => status).sort()).toEqual([401, 429, 429, 429]);
+  expect((await person().signIn("nul\u0000@example.com")).status).toBe(400);
+
+  await until("all is recorded", async () => (await cluster.query("SELECT FROM identity.sign_in_event")).length === 0);
+  const { items } = (await (await get(second, "/api/v1/audit?type=member.&limit=100", ofPhone)).json()) as AuditPage;
+  const told = items.map(({ type, data }) => `${type} ${JSON.stringify(data)}`);
+  expect(told).toEqual([...new Set(told)]);
+  const types = ["signed_in", "signed_out", "sign_in_failed", "password_changed", "two_factor_enabled"].map((type) => `member.${type}`);
+  expect(items.map(({ type }) => type)).toEqual(expect.arrayContaining(types));
+
+  await first.kill();
+  const third = await start();
+  expect([await statusesOf([third], ofLaptop), await statusesOf([third], ofPhone)]).toEqual([[401], [200]]);
+
+  // An operator ends all sessions in the database.
+  const sockets = await Promise.all([second, third].map(({ url }) => TestClient.connect(url, ofPhone)));
+  await cluster.query("DELETE FROM identity.session");
+  for (const { closed } of sockets) expect((await closed).code).toBe(CLOSE_CODES.NOT_AUTHENTICATED);
+  expect(await readdir(`${cluster.filesDir}/identity`)).toEqual(["secrets.json"]);
+  expect([...second.output, ...third.output].filter((line) => line.includes('"level":"error"'))).toEqual([]);
+});
