@@ -6,6 +6,7 @@ export interface MoveContext {
   readonly dataDir: string;
   /** The shared folder of the cluster. */
   readonly filesDir: string;
+  readonly databaseUrl: string;
   /** Runs a statement in the transaction of the move. */
   readonly query: Query;
   /** IDs of all tenants. */

@@ -1,0 +1,55 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { TOTP } from "otpauth";
+import { expect, test } from "vitest";
+import { createRecovery } from "../../../identity/account-recovery.ts";
+import { PostgresAccounts } from "../../../identity/store/postgres-accounts.ts";
+import { identityFolder } from "../../identity/identity-folder.ts";
+import { audienceFile } from "../../people/auth/audience-file.ts";
+import { deviceOf, PASSWORD } from "../../testing/identity-gateway.ts";
+import { IdentityProcess } from "../../testing/identity-process.ts";
+import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { movePart } from "../testing/move-part.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
+import { ACCOUNTS_PART } from "./move-accounts.ts";
+
+const EMAIL = "ada@example.com";
+
+test("passwords, second factors, sessions and keys work after a move into a cluster, and after the move back", async () => {
+  const [cluster, before, after] = await Promise.all([startTestCluster(), temporaryFolder(), temporaryFolder()]);
+  const identity = await IdentityProcess.start({}, [], identityFolder(before));
+  const ada = identity.person();
+  await ada.join("invitation", EMAIL);
+  const { totpURI, backupCodes } = (await ada.auth("two-factor/enable", { password: PASSWORD })).body;
+  const totp = new TOTP({ secret: new URL(totpURI).searchParams.get("secret") ?? "" });
+  await ada.auth("two-factor/verify-totp", { code: totp.generate() });
+  let refreshToken = await deviceOf(identity.person(), ada);
+  const [endedId] = identity.ended;
+  const { body: keys } = await ada.auth(".well-known/jwks.json");
+  await writeFile(audienceFile(before), "{}");
+
+  const check = async (path: string, code: string) => {
+    await ada.token();
+    ({ refreshToken } = (await identity.person().auth("access-token", { tenantId: "main", refreshToken })).body);
+    expect(refreshToken).toEqual(expect.any(String));
+    const phone = identity.person();
+    expect((await phone.signIn(EMAIL)).body).toMatchObject({ twoFactorRedirect: true });
+    expect((await phone.auth(`two-factor/${path}`, { code })).status).toBe(200);
+    expect((await ada.auth(".well-known/jwks.json")).body).toEqual(keys);
+    expect(identity.ended).toContain(endedId);
+  };
+  await identity.restart(async () => {
+    await movePart(ACCOUNTS_PART.import, before, cluster);
+    identity.place = { folder: identityFolder(cluster.filesDir), databaseUrl: cluster.databaseUrl };
+  });
+  await check("verify-totp", totp.generate({ timestamp: Date.now() + 30_000 }));
+  await expect(movePart(ACCOUNTS_PART.import, before, cluster)).rejects.toThrow("The cluster has accounts already.");
+  const accounts = new PostgresAccounts(cluster.databaseUrl);
+  const recovery = await createRecovery(accounts, EMAIL, Date.now()).finally(() => accounts.close());
+  await identity.restart(async () => {
+    await movePart(ACCOUNTS_PART.export, after, cluster);
+    identity.place = { folder: identityFolder(after), databaseUrl: null };
+  });
+  await check("verify-backup-code", backupCodes[0]);
+  expect((await ada.auth("reset-password", { token: recovery?.token, newPassword: `${PASSWORD} again` })).status).toBe(200);
+  expect(await readFile(audienceFile(after), "utf8")).toBe("{}");
+});

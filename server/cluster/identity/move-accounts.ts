@@ -1,0 +1,145 @@
+import { existsSync } from "node:fs";
+import { copyFile, mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import Database from "better-sqlite3";
+import { SECRETS_FILE } from "../../../identity/secrets.ts";
+import { PostgresAccounts } from "../../../identity/store/postgres-accounts.ts";
+import { SCHEMA } from "../../../identity/store/postgres-tables.ts";
+import { DATABASE_FILE } from "../../../identity/store/sqlite-accounts.ts";
+import { identityFolder } from "../../identity/identity-folder.ts";
+import { type Answers, OwnIdentity } from "../../identity/own-identity.ts";
+import { createLogger } from "../../observability/logger.ts";
+import { audienceFile } from "../../people/auth/audience-file.ts";
+import type { Query } from "../database/database.ts";
+import type { DataPart } from "../move/data-part.ts";
+
+type Row = Record<string, unknown>;
+
+/** Tables that others refer to. */
+const FIRST = ["user", "session"];
+/** Triggers add to this table while others are filled. */
+const LAST = "sign_in_event";
+/** Columns that each database fills itself. */
+const OWN_COLUMNS = ["rowid", "position", "is_announced"];
+/** Number of rows that one statement writes. */
+const AT_ONCE = 500;
+const COLUMNS = `SELECT table_name::text AS name, array_agg(column_name::text) AS columns FROM information_schema.columns
+  WHERE table_schema = $1 GROUP BY table_name`;
+/** Interval of readiness checks, and time limit for the start of the identity process, in ms. */
+const LOOK_MS = 100;
+const START_MS = 120_000;
+
+/** Moves people's accounts with their sessions, keys and secrets, and the audiences of other issuers. */
+export const ACCOUNTS_PART: DataPart = {
+  async import({ dataDir, filesDir, databaseUrl, query, report }) {
+    await copyIfExists(audienceFile(dataDir), audienceFile(filesDir));
+    const path = join(identityFolder(dataDir), DATABASE_FILE);
+    if (!existsSync(path)) return;
+    await dropUnusedTables(databaseUrl);
+    await createTables(dataDir, filesDir, databaseUrl, query);
+    const sqlite = new Database(path, { readonly: true });
+    try {
+      const known = sqlite.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all();
+      for (const { name } of await tablesOf(query)) {
+        await query(`DELETE FROM ${SCHEMA}."${name}"`);
+        if (known.includes(name)) await insertRows(query, name, sqlite.prepare(`SELECT * FROM "${name}"`).all() as Row[]);
+      }
+      report(`Accounts: ${sqlite.prepare("SELECT count(*) FROM user").pluck().get()}.`);
+    } finally {
+      sqlite.close();
+    }
+  },
+
+  async export({ dataDir, filesDir, query, report }) {
+    await copyIfExists(audienceFile(filesDir), audienceFile(dataDir));
+    const tables = await tablesOf(query);
+    if (tables.length === 0) return;
+    await createTables(filesDir, dataDir, null, query);
+    const sqlite = new Database(join(identityFolder(dataDir), DATABASE_FILE), { fileMustExist: true });
+    try {
+      sqlite.exec("BEGIN");
+      for (const { name, columns } of tables) {
+        const order = columns.includes("position") ? "ORDER BY position" : "";
+        const rows = await query<Row>(`SELECT * FROM ${SCHEMA}."${name}" ${order}`);
+        const moved = columns.filter((column) => !OWN_COLUMNS.includes(column));
+        const insert = sqlite.prepare(`INSERT INTO "${name}" (${quoted(moved)}) VALUES (${moved.map(() => "?").join()})`);
+        sqlite.exec(`DELETE FROM "${name}"`);
+        for (const row of rows) insert.run(moved.map((column) => forSqlite(row[column])));
+      }
+      sqlite.exec("COMMIT");
+      report(`Accounts: ${sqlite.prepare("SELECT count(*) FROM user").pluck().get()}.`);
+    } finally {
+      sqlite.close();
+    }
+  },
+};
+
+/** Returns the tables of accounts in PostgreSQL, in the order in which they are filled. */
+async function tablesOf(query: Query): Promise<{ name: string; columns: string[] }[]> {
+  const rank = (name: string) => (FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length + Number(name === LAST));
+  const tables = await query<{ name: string; columns: string[] }>(COLUMNS, [SCHEMA]);
+  return tables.sort((a, b) => rank(a.name) - rank(b.name));
+}
+
+async function insertRows(query: Query, name: string, rows: readonly Row[]): Promise<void> {
+  const columns = quoted(Object.keys(rows[0] ?? {}).filter((column) => !OWN_COLUMNS.includes(column)));
+  const table = `${SCHEMA}."${name}"`;
+  const sql = `INSERT INTO ${table} (${columns}) SELECT ${columns} FROM json_populate_recordset(NULL::${table}, $1)`;
+  // PostgreSQL rejects the character U+0000.
+  const storable = (_: string, value: unknown) => (typeof value === "string" ? value.replaceAll("\0", "\ufffd") : value);
+  for (let from = 0; from < rows.length; from += AT_ONCE) await query(sql, [JSON.stringify(rows.slice(from, from + AT_ONCE), storable)]);
+}
+
+/** Removes the signing key that a gateway has created in the empty cluster, as other secrets replace its own. @throws Error if there are accounts */
+async function dropUnusedTables(databaseUrl: string): Promise<void> {
+  const accounts = new PostgresAccounts(databaseUrl);
+  try {
+    if (!(await accounts.tables()).includes("user")) return;
+    if ((await accounts.query('SELECT FROM "user" LIMIT 1')).length > 0) {
+      throw new Error("The cluster has accounts already. Import into an empty database.");
+    }
+    await accounts.run("DROP TABLE IF EXISTS jwks");
+  } finally {
+    await accounts.close();
+  }
+}
+
+/** Copies the secrets, and lets an identity process create the tables at the destination: only its library knows them. */
+async function createTables(from: string, to: string, databaseUrl: string | null, query: Query): Promise<void> {
+  const folder = identityFolder(to);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await copyFile(join(identityFolder(from), SECRETS_FILE), join(folder, SECRETS_FILE));
+  const identity = new OwnIdentity({
+    ...{ publicUrl: "http://localhost", folder, databaseUrl, smtpUrl: null, mailFrom: "", isOpen: false, providerNetworks: [] },
+    // Without accounts and requests, it asks nothing else.
+    answers: { companies: async () => ({ providers: [], unreadable: [], offered: [] }) } as Pick<Answers, "companies"> as Answers,
+    onEnded: () => undefined,
+    log: createLogger("silent"),
+  });
+  try {
+    const deadline = performance.now() + START_MS;
+    while (identity.url === null) {
+      if (identity.failure !== null || performance.now() > deadline) {
+        throw new Error(`The tables of accounts cannot be created. ${identity.failure ?? "The identity process does not start."}`);
+      }
+      // Keeps the transaction of the move from being ended as idle.
+      await Promise.all([query("SELECT"), delay(LOOK_MS)]);
+    }
+  } finally {
+    await identity.close();
+  }
+}
+
+async function copyIfExists(from: string, to: string): Promise<void> {
+  if (existsSync(from)) await copyFile(from, to);
+}
+
+function quoted(columns: readonly string[]): string {
+  return columns.map((column) => `"${column}"`).join(", ");
+}
+
+function forSqlite(value: unknown): unknown {
+  if (value instanceof Date) return value.toISOString();
+  return typeof value === "boolean" ? Number(value) : value;
+}
