@@ -120,6 +120,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     drain: gateways.drain,
     async close(reason, isHandedOver = false) {
       clearInterval(sweeping);
+      parts.owners.close();
       core.cluster?.adoption.stop();
       transports.announceShutdown(reason);
       await Promise.all([services.readers.close(), services.jobs.close(), tenants.purges.close()]);

@@ -33,6 +33,7 @@ export function createIntegrations(
     file: storage.layout.gitProxy,
     access: (tenantId) => github.access(tenantId),
     open: restrictedRequest(config.integrationNetworks),
+    owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onRefused: (tenantId) => void service.failed(tenantId, github.name, "GitHub has rejected the token for a repository."),
   });
   const recordOf = async (tenantId: string, sessionId: string) => (await directory.find(tenantId, sessionId)).record;
@@ -46,6 +47,8 @@ export function createIntegrations(
     warn,
     ...(gateways.isCluster && { continueOnOwner }),
   });
+  // Another gateway would begin a second clone in the same folder.
+  directory.keepWhile((sessionId) => repositories.isCloning(sessionId));
   gateways.onGone(() => {
     const resumeAll = async () => {
       for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await repositories.resume(tenantId);

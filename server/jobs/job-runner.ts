@@ -184,6 +184,8 @@ export class JobRunner {
   }
 
   async #abortCancelled(tenant: TenantJobs): Promise<void> {
+    // A gateway of a cluster may apply the cancellation of a job before it has learned that it took the job.
+    if (this.#shared !== null) await tenant.taking;
     const before = [...tenant.running];
     if (before.length === 0) return;
     const { storage, warn } = this.#options;

@@ -67,6 +67,7 @@ export interface SessionDirectoryOptions {
 /** Finds and creates sessions, and keeps those in use in memory. */
 export class SessionDirectory {
   readonly #options: SessionDirectoryOptions;
+  readonly #keepers: ((sessionId: string) => boolean)[] = [];
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
   #isDraining = false;
@@ -285,8 +286,14 @@ export class SessionDirectory {
     await Promise.all(releasing);
   }
 
+  /** Keeps the sessions in memory, and with this gateway, for which a function returns true. */
+  keepWhile(isBusy: (sessionId: string) => boolean): void {
+    this.#keepers.push(isBusy);
+  }
+
   #rests(session: SessionRuntime): boolean {
     const { tenantId, id } = session.log;
+    if (this.#keepers.some((isBusy) => isBusy(id))) return false;
     return session.canUnload && !this.#options.isWatched(id) && !this.#creating.has(keyOf(tenantId, id));
   }
 

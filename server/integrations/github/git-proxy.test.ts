@@ -12,9 +12,9 @@ async function prepared() {
   const github = await MockGithub.start();
   await github.addRepository("acme", "website", { "readme.md": Buffer.from("Hello") });
   const file = join(await temporaryFolder(), "git-proxy");
-  const start = () => {
+  const start = (owns = () => true) => {
     const access = async () => ({ token: GITHUB_TOKEN, apiUrl: github.apiUrl });
-    const proxy = new GitProxy({ file, access, open: restrictedRequest(["127.0.0.1"]), onRefused: () => undefined });
+    const proxy = new GitProxy({ file, access, owns, open: restrictedRequest(["127.0.0.1"]), onRefused: () => undefined });
     onTestFinished(() => proxy.close());
     return proxy;
   };
@@ -34,6 +34,14 @@ test("an agent that has outlived the gateway reaches its repository by the same 
   expect(await statusOf(url)).toBe(403);
   expect(await next.open("acme", "session", REPOSITORY)).toMatchObject({ url });
   expect(await statusOf(url)).toBe(200);
+});
+
+test("the key of a session that has moved to another gateway is rejected", async () => {
+  let isOwned = true;
+  const { url } = await (await prepared()).start(() => isOwned).open("acme", "session", REPOSITORY);
+  expect(await statusOf(url)).toBe(200);
+  isOwned = false;
+  expect(await statusOf(url)).toBe(403);
 });
 
 test("a port that another program has taken, or a damaged file, gives a new address", async () => {

@@ -19,6 +19,8 @@ export interface GitProxyOptions {
   /** Returns the token of a tenant. @throws GatewayError */
   readonly access: (tenantId: string) => Promise<GithubAccess>;
   readonly open: OpenRequest;
+  /** Whether this gateway still owns a session. Only its owner learns that it was archived or deleted. True by default. */
+  readonly owns?: (tenantId: string, sessionId: string) => boolean;
   /** Called when GitHub rejects the token of a tenant. */
   readonly onRefused: (tenantId: string) => void;
 }
@@ -104,6 +106,7 @@ export class GitProxy {
   async #forward(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
     const [, key, owner = "", name = "", action = ""] = REQUEST.exec(pathname) ?? [];
+    for (const [sessionId, { tenantId }] of this.#grants) if (this.#options.owns?.(tenantId, sessionId) === false) this.end(sessionId);
     const grant = [...this.#grants.values()].find((each) => each.key === key);
     if (grant === undefined) return refuse(response, 403, "The session of this key has ended.");
     const isRepository = owner.toLowerCase() === grant.owner.toLowerCase() && name.toLowerCase() === grant.name.toLowerCase();

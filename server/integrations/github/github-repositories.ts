@@ -88,6 +88,11 @@ export class GithubRepositories implements SessionRepositories {
     await running?.done;
   }
 
+  /** Whether the repository of a session is being cloned, or waits for that. */
+  isCloning(sessionId: string): boolean {
+    return this.#running.has(sessionId);
+  }
+
   /** Clones the repository of a session of this gateway, if that has begun and not ended. */
   continueClone(tenantId: string, { id, repository }: Readonly<SessionRecord>): void {
     if (repository?.state === "cloning") this.begin(tenantId, id);

@@ -28,6 +28,7 @@ const NEVER = new AbortController().signal;
 export class OwnerCalls {
   readonly #directory: Pick<SessionDirectory, "find">;
   readonly #gateways: Gateways;
+  #isClosing = false;
 
   constructor(directory: Pick<SessionDirectory, "find">, gateways: Gateways) {
     this.#directory = directory;
@@ -57,10 +58,16 @@ export class OwnerCalls {
     name: string,
     run: (session: SessionRuntime, request: SessionKey & Request, closed: AbortSignal) => Promise<Result> | Result,
   ): (owner: Peer, request: SessionKey & Request, signal: AbortSignal) => Promise<Result> {
-    this.#gateways.serve<SessionKey & Request>(name, async (request, closed) =>
-      run(await this.#directory.find(request.tenantId, request.sessionId), request, closed),
-    );
+    this.#gateways.serve<SessionKey & Request>(name, async (request, closed) => {
+      if (this.#isClosing) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
+      return run(await this.#directory.find(request.tenantId, request.sessionId), request, closed);
+    });
     return (owner, request, signal) => this.#gateways.call<Result>(owner, name, request, signal);
+  }
+
+  /** Rejects further calls of other gateways, so that none loads a session while this one shuts down. They ask the next owner. */
+  close(): void {
+    this.#isClosing = true;
   }
 
   /** Calls one of two functions, depending on where a session is, and follows the session if it moves. Throws like a `SessionOperation`. */

@@ -1,0 +1,150 @@
+import { expect, test } from "vitest";
+import type { Automation, RecordedRun, RecordedRunPage } from "../../../generated/gateway/types.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { assignSession } from "../../automations/steps/step-store.ts";
+import { TestClient } from "../../testing/test-client.ts";
+import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
+import { ADA, ask, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
+
+async function until(gateway: { url: string }, status: string, runId: string): Promise<RecordedRun> {
+  const read = () => ask<RecordedRun>(gateway, "GET", `/automation-runs/${runId}`);
+  await expect.poll(read, PATIENT).toMatchObject({ status });
+  return read();
+}
+
+/** Lets an automation continue a session that a gateway owns. */
+async function giveSession(gateway: ClusterGateway, automationId: string): Promise<string> {
+  const { id } = await ask<{ id: string }>(gateway, "POST", "/sessions", { agentType: "scripted" });
+  const statement = { sql: "UPDATE automations SET session_id = ? WHERE id = ?", params: [id, automationId] };
+  await gateway.cluster.storage.transact({ kind: "registry", tenantId: "acme" }, [statement]);
+  return id;
+}
+
+test("a run works in a session of another gateway: it ends, is cancelled, and follows the session when that gateway shuts down", async () => {
+  const agents = new ScriptedAgents();
+  const { owner, worker } = await startTwoGateways({ catalogue: agents.catalogue });
+  const client = await owner.connect(ADA);
+  const { id } = await ask<Automation>(worker, "POST", "/automations", {
+    name: "Review",
+    prompt: "Go",
+    agentType: "scripted",
+    session: "own",
+  });
+  const sessionId = await giveSession(owner, id);
+  const run = async () => (await ask<RecordedRun>(worker, "POST", `/automations/${id}/run`)).id;
+
+  const first = await run();
+  const turn = await agents.next();
+  expect(owner.cluster.claims.keys).toContain(`session/${sessionId}`);
+  expect(await until(worker, "running", first)).toMatchObject({ sessionId, turnId: expect.any(String) });
+  turn.output.text("Fine");
+  turn.complete();
+  expect(await until(owner, "succeeded", first)).toMatchObject({ answer: "Fine" });
+  await client.next("automation_run", ({ status }) => status === "succeeded");
+
+  const second = await run();
+  const { cancelled } = await agents.next();
+  await ask(owner, "POST", `/automation-runs/${second}/cancel`);
+  await cancelled;
+  await client.next("automation_run", ({ status }) => status === "cancelled");
+  expect(client.heard.filter((event) => event.type === "automation_run" && event.status === "succeeded")).toHaveLength(1);
+
+  const third = await run();
+  await agents.next();
+  await owner.close();
+  const repeated = await agents.next();
+  repeated.output.text("Again");
+  repeated.complete();
+  expect(await until(worker, "succeeded", third)).toMatchObject({ answer: "Again", sessionId });
+});
+
+test("a drain gives a run back while its turn goes on, and a run that no gateway has is cancelled with its turn", async () => {
+  const agents = new ScriptedAgents();
+  const { cluster, owner, worker } = await startTwoGateways({ catalogue: agents.catalogue });
+  const body = { name: "Review", prompt: "Go", agentType: "scripted", session: "own" };
+  const { id } = await ask<Automation>(worker, "POST", "/automations", body);
+  const sessionId = await giveSession(owner, id);
+  const { id: runId } = await ask<RecordedRun>(worker, "POST", `/automations/${id}/run`);
+  const { cancelled } = await agents.next();
+  await worker.cluster.beginDrain();
+  const jobs = await owner.cluster.storage.query({ kind: "registry", tenantId: "acme" }, "SELECT state, attempt FROM jobs", []);
+  expect(jobs).toEqual([{ state: "queued", attempt: 0 }]);
+  await ask(owner, "POST", `/automation-runs/${runId}/cancel`);
+  expect(await ask(owner, "GET", `/sessions/${sessionId}`)).toMatchObject({ status: "running" });
+  await cluster.start({ withTokens: true, catalogue: agents.catalogue });
+  await cancelled;
+});
+
+test("the limit of a workflow counts what an agent spends on another gateway", async () => {
+  const agents = new ScriptedAgents();
+  // 1000 tokens cost a credit.
+  agents.catalogue.pricing = () => ({ reserve: "5", outputTokens: "1" });
+  const { owner, worker } = await startTwoGateways({ catalogue: agents.catalogue, config: { creditGrants: "tenant" } });
+  await ask(worker, "POST", "/billing/grants", { amount: "100" });
+  const steps = [
+    { type: "approval", name: "decide", question: "Go on?" },
+    { type: "agent", name: "work", prompt: "work" },
+  ];
+  const { id } = await ask<Automation>(worker, "POST", "/automations", { name: "Dear", agentType: "scripted", maxCost: "2", steps });
+  const { id: runId } = await ask<RecordedRun>(worker, "POST", `/automations/${id}/run`);
+  await until(worker, "waiting", runId);
+  const { id: sessionId } = await ask<{ id: string }>(owner, "POST", "/sessions", { agentType: "scripted" });
+  await owner.cluster.storage.transact({ kind: "registry", tenantId: "acme" }, [assignSession(runId, 1, sessionId)]);
+  await ask(worker, "POST", `/automation-runs/${runId}/steps/decide/decide`, { approved: true });
+  const turn = await agents.next();
+  turn.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2001 });
+  await turn.cancelled;
+  expect(await until(worker, "failed", runId)).toMatchObject({ cost: "2.001", error: { code: "BUDGET_EXCEEDED" } });
+  expect(owner.cluster.claims.has(`session/${sessionId}`)).toBe(true);
+});
+
+test("a decision at one gateway wakes the workflow on another, and each planned time starts one run", async () => {
+  const agents = new ScriptedAgents();
+  const { cluster, owner, worker } = await startTwoGateways({ catalogue: agents.catalogue });
+  const steps = [
+    { type: "agent", name: "slow", prompt: "slow" },
+    { type: "approval", name: "decide", question: "Go on?", after: [] },
+    { type: "agent", name: "next", prompt: "next", after: ["decide"] },
+  ];
+  const { id } = await ask<Automation>(worker, "POST", "/automations", { name: "Steps", agentType: "scripted", steps });
+  const { id: runId } = await ask<RecordedRun>(owner, "POST", `/automations/${id}/run`);
+  const slow = await agents.next();
+  await until(owner, "waiting", runId);
+  await ask(owner, "POST", `/automation-runs/${runId}/steps/decide/decide`, { approved: true });
+  (await agents.next()).complete();
+  slow.complete();
+  await until(owner, "succeeded", runId);
+
+  await cluster.start({ withTokens: true, catalogue: agents.catalogue });
+  const triggers = [{ type: "interval", seconds: 1 }];
+  const body = { name: "Often", prompt: "Go", agentType: "echo", overlap: "queue", catchUp: "all", triggers };
+  const often = await ask<Automation>(worker, "POST", "/automations", body);
+  const runs = async () => (await ask<RecordedRunPage>(owner, "GET", `/automations/${often.id}/runs`)).items;
+  await expect.poll(async () => (await runs()).filter(({ status }) => status === "succeeded").length, PATIENT).toBeGreaterThan(1);
+  await ask(worker, "POST", `/automations/${often.id}/pause`);
+  const times = (await runs()).map(({ plannedAt }) => plannedAt);
+  expect(times).toEqual([...new Set(times)]);
+});
+
+test("the run of a gateway that is killed goes on elsewhere, in the same session", async () => {
+  const cluster = await startTestCluster();
+  const [killed, client] = await cluster.spawn().then(async (gateway) => [gateway, await TestClient.connect(gateway.url)] as const);
+  const { id } = await ask<Automation>(killed, "POST", "/automations", { name: "Greet", prompt: "/hello Ada", agentType: "coding-agent" });
+  const { id: runId } = await ask<RecordedRun>(killed, "POST", `/automations/${id}/run`);
+  await client.next("automation_run", ({ status }) => status === "running");
+  const survivor = await cluster.start();
+  await survivor.app.opened;
+  const read = () => ask<RecordedRun>(survivor, "GET", `/automation-runs/${runId}`);
+  await expect.poll(read, PATIENT).toHaveProperty("turnId");
+  const { sessionId = "", turnId } = await read();
+
+  await killed.kill();
+  await cluster.declareGone(killed);
+  await survivor.cluster.membership.refresh();
+  await expect.poll(async () => (await read()).turnId, PATIENT).not.toBe(turnId);
+  const watcher = await survivor.connect();
+  const { pendingRequests } = await watcher.join(sessionId);
+  const { requestId } = pendingRequests[0] ?? (await watcher.next("permission_requested"));
+  await watcher.request({ type: "answer_question", sessionId, requestId, dismissed: true }, "ack");
+  expect(await until(survivor, "succeeded", runId)).toMatchObject({ sessionId });
+});
