@@ -18,8 +18,10 @@ const SCRIPTS = [
 const failed = SCRIPTS.filter((script) => {
   console.log(`\n=== npm run ${script.join(" ")}`);
   return (
-    spawnSync("npm", ["run", "--silent", ...script], { stdio: "inherit", env: { ...process.env, KILLS: "50", SEQUENCES: "200", SEED: String(seed) } })
-      .status !== 0
+    spawnSync("npm", ["run", "--silent", ...script], {
+      stdio: "inherit",
+      env: { ...process.env, KILLS: "50", SEQUENCES: "200", SEED: String(seed) },
+    }).status !== 0
   );
 });
 console.log(`\n${SCRIPTS.length - failed.length} of ${SCRIPTS.length} passed with the seed ${seed}`);

@@ -1,2 +1,2 @@
-export const TEST_BUNDLE: URL;
-export function bundledGateway(): string | null;
+export declare const TEST_BUNDLE: URL;
+export declare function bundledGateway(): string | null;
