@@ -156,6 +156,8 @@ using TypeSpec.JsonSchema;
   ErrorCode.TENANT_SUSPENDED,
   ErrorCode.TENANT_ARCHIVED,
   ErrorCode.SHUTTING_DOWN,
+  ErrorCode.OWNER_UNAVAILABLE,
+  ErrorCode.OUTCOME_UNKNOWN,
   ErrorCode.INTERNAL
 )
 @Protocol.protocol(#{

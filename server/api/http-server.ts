@@ -43,7 +43,7 @@ export interface RequestOutcome {
 export interface HttpServerOptions {
   /** Accepts the connections. */
   server: Server;
-  pipeline: OperationPipeline;
+  pipeline: Pick<OperationPipeline, "authenticate" | "handle">;
   acp: AcpHttpBinding;
   access: OpenAccess;
   limits: RequestLimits;

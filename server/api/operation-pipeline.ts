@@ -41,13 +41,15 @@ export interface HttpRequest {
   /** IP address of the client. */
   address: string;
   requestId: string;
+  /** Whether the client is connected to another gateway. */
+  isRelayed?: boolean;
 }
 
 /** Response to a request: a complete one, or a stream of bytes. */
 export type HttpReply = (Answer & { stream?: undefined }) | { status: number; headers: Record<string, string>; stream: ByteStream };
 
 /** A handled request. Call `replied` once the response is sent. */
-interface Handled {
+export interface Handled {
   reply: HttpReply;
   replied: () => void;
 }
@@ -131,8 +133,8 @@ export class OperationPipeline {
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
-    const { closed, end, baseUrl, gatewayUrl, address, requestId } = request;
-    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, log };
+    const { closed, end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;
+    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, log, isRelayed };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
     const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);

@@ -55,7 +55,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const services = createServices(core, parts);
   const tenants = createTenants(core, parts, services);
   const gateways = createGatewayParts(core, parts, services, listener.address.port);
-  const transports = createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
+  const transports = await createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
   await parts.uploads.removeIncoming();
   await parts.hosts.reconnect();
   await core.cluster?.start(parts.directory, core.gate);

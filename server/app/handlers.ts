@@ -86,7 +86,7 @@ export function createMessageHandlers(
 /** Creates the handler of each group of REST endpoints. */
 export function createOperations(
   core: Core,
-  { directory, eventLog, activity, uploads, budgets, provisions, hosts }: SessionParts,
+  { directory, records, eventLog, activity, uploads, budgets, provisions, hosts }: SessionParts,
   services: Services,
   tenants: Tenants,
   gateways: GatewayParts,
@@ -108,7 +108,7 @@ export function createOperations(
       streams,
       forker: new SessionForker({ storage, directory, sessions, history }),
     }),
-    activity: new ActivityOperations({ directory, feed: activity, streams }),
+    activity: new ActivityOperations({ feed: activity, streams }),
     sessionQueue: new SessionQueueOperations(turns),
     sessionSettings: new SessionSettingsOperations(),
     ...services.uploadedFiles.operations,
@@ -174,7 +174,7 @@ export function createOperations(
     }),
     skills: new SkillsOperations({
       skills: services.skills,
-      sessions: directory,
+      sessions: records,
       hasProject: isProject,
     }),
     search: new SearchOperations(services.search, storage),

@@ -136,7 +136,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const keyFiles = new KeyFiles(storage.layout.apiKeys);
   const apiKeys = new ApiKeyDirectory({ store: apiKeyStore, files: keyFiles, members, sessions: directory, now, warn });
   const configStore = createConfigStore(core);
-  const configuration = new ConfigurationService({ store: configStore, sessions: directory, warn });
+  const configuration = new ConfigurationService({ store: configStore, sessions: parts.records, warn });
   const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys);
   const secrets = new SealedSecrets(encryptionKeys);
   // Before the other sources of provisions, which add to the files of the repository.

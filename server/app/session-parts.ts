@@ -11,6 +11,7 @@ import { Broadcaster } from "../sessions/log/broadcaster.ts";
 import { OwnerCalls } from "../sessions/owners/owner-calls.ts";
 import { SessionDirectory } from "../sessions/session-directory.ts";
 import { SessionList } from "../sessions/session-list.ts";
+import { SessionRecords } from "../sessions/session-records.ts";
 import { Uploads } from "../uploads/uploads.ts";
 import type { Core } from "./core.ts";
 
@@ -26,6 +27,7 @@ export interface SessionParts {
   /** Reaches sessions that other gateways own. */
   owners: OwnerCalls;
   list: SessionList;
+  records: SessionRecords;
   activity: ActivityFeed;
   uploads: Uploads;
   provisions: Provisions;
@@ -39,7 +41,7 @@ const DISK_FULL = {
 } as const;
 
 export function createSessionParts({ storage, observer, catalogue, podium, config, gate, gateways, cluster, now }: Core): SessionParts {
-  const broadcaster = new Broadcaster();
+  const broadcaster = new Broadcaster(gateways);
   const roomBroadcaster = new LogBroadcaster();
   const eventLog = new EventLog({
     target: storage,
@@ -83,11 +85,26 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
   });
   const owners = new OwnerCalls(directory, gateways);
   const list = new SessionList(storage, directory);
+  const records = new SessionRecords(storage, directory);
   const activity = new ActivityFeed({
     broadcaster,
     sessionsOf: (tenantId) => directory.ofTenant(tenantId),
     loaded: (tenantId, sessionId) => directory.loaded(tenantId, sessionId),
     recentSessions: async (tenantId, limit) => (await list.page(tenantId, { limit, includeArchived: false })).sessions,
   });
-  return { broadcaster, roomBroadcaster, eventLog, credits, budgets, directory, owners, list, activity, uploads, provisions, hosts };
+  return {
+    broadcaster,
+    roomBroadcaster,
+    eventLog,
+    credits,
+    budgets,
+    directory,
+    owners,
+    list,
+    records,
+    activity,
+    uploads,
+    provisions,
+    hosts,
+  };
 }

@@ -9,12 +9,14 @@ import { Idempotency } from "../api/idempotency.ts";
 import { OperationPipeline } from "../api/operation-pipeline.ts";
 import { RequestLimits } from "../api/request-limits.ts";
 import { TenantLimits } from "../api/tenant-limits.ts";
+import type { Relay } from "../cluster/relay/relay.ts";
 import { CorsPolicy } from "../http/cors.ts";
 import type { HttpListener } from "../http/http-listener.ts";
 import { ReverseProxies } from "../http/reverse-proxies.ts";
 import { signInWith } from "../people/auth/sign-in.ts";
 import { Lifecycle } from "../pipeline/lifecycle.ts";
 import { MessagePipeline } from "../pipeline/message-pipeline.ts";
+import { NOT_RELAYED } from "../sessions/event-streams.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { SKILL_FORM } from "../skills/uploaded-skill.ts";
 import { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
@@ -35,29 +37,33 @@ export interface Transports {
   open(): Promise<void>;
   /** Rejects new work, and tells every client that the gateway shuts down. */
   announceShutdown(reason: string): void;
+  /** Closes the connections of this gateway's own clients, and rejects new ones. Other gateways and probes are still served. */
+  closePublicDoor(reason: string): Promise<void>;
+  /** Closes the streams of a session, and the connections that other gateways relay to it. Their clients resume at its next owner. */
+  evict(sessionId: string): void;
   /** Closes every connection but those that only wait for their HTTP response. */
   closeConnections(): Promise<void>;
   /** Closes the HTTP server. */
   close(): Promise<void>;
 }
 
-export function createTransports(
+export async function createTransports(
   core: Core,
   parts: SessionParts,
   services: Services,
   operations: Operations<SessionCall>,
   listener: HttpListener,
-): Transports {
-  const { config, version, tracing, metrics, log, now, storage, observer } = core;
-  const { broadcaster, directory } = parts;
-  const { access, authenticator, configuration, history, sessions, streams, denials } = services;
+): Promise<Transports> {
+  const { config, version, tracing, metrics, log, now, storage, observer, cluster } = core;
+  const { broadcaster, directory, list, activity } = parts;
+  const { access, authenticator, configuration, history, members, sessions, streams, denials } = services;
   const { devMode, allowedOrigins } = config;
   const server = { name: "diminuendo", version };
   const lifecycle = new Lifecycle();
   const heartbeat = new Heartbeat(now);
   const admission = new Admission({ broadcaster, access, now });
   const proxies = new ReverseProxies(config);
-  const guard = new UpgradeGuard({ authenticator, lifecycle, devMode, allowedOrigins, proxies });
+  const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, allowedOrigins, proxies });
   const acp = new AcpOnDemand(async () => {
     const { AcpGateway } = await import("../acp/acp-gateway.ts");
     return new AcpGateway({
@@ -83,8 +89,27 @@ export function createTransports(
   const acpRequests = new AcpHttpBinding({ gateway: () => acp.get(), guard, access });
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat, log });
   const handlers = createMessageHandlers(core, parts, services, admission);
+  const messages = { handlers, sessions: directory, tracing, log, onOutcome: observer.message, denials };
+  const pipeline = new OperationPipeline({
+    operations,
+    authenticator,
+    devMode,
+    sessions: directory,
+    lifecycle,
+    gate: core.gate,
+    idempotency: new Idempotency(storage, core.gateways, now, observer.warn),
+    denials,
+    receiveFiles: (form, contentType, operation) =>
+      receiveForm(storage.layout, form, contentType, operation.startsWith("Skills.") ? SKILL_FORM : undefined),
+  });
+  let relay: Relay | undefined;
+  if (cluster !== null) {
+    const { Relay } = await import("../cluster/relay/relay.ts");
+    const served = { admission, heartbeat, members, streams, broadcaster, directory, list, activity };
+    relay = new Relay({ cluster, messages, operations: pipeline, ...served });
+  }
   const sockets = new GatewayWebSocketServer({
-    pipeline: new MessagePipeline({ handlers, sessions: directory, lifecycle, tracing, log, onOutcome: observer.message, denials }),
+    pipeline: new MessagePipeline({ ...messages, lifecycle, router: relay?.messages }),
     guard,
     admission,
     heartbeat,
@@ -94,21 +119,9 @@ export function createTransports(
     onConnections: (count) => metrics.connections.set(count),
   });
   const socketIo = new SocketIoEndpoint({ guard, rooms: services.rooms, access, gate: core.gate, lifecycle, denials, devMode, log });
-  const idempotency = new Idempotency(storage, core.gateways, now, observer.warn);
   const http = createHttpServer({
     server: listener.server,
-    pipeline: new OperationPipeline({
-      operations,
-      authenticator,
-      devMode,
-      sessions: directory,
-      lifecycle,
-      gate: core.gate,
-      idempotency,
-      denials,
-      receiveFiles: (form, contentType, operation) =>
-        receiveForm(storage.layout, form, contentType, operation.startsWith("Skills.") ? SKILL_FORM : undefined),
-    }),
+    pipeline: relay?.requests ?? pipeline,
     acp: acpRequests,
     access,
     limits: new RequestLimits(config, new TenantLimits(services.configStore, now), now),
@@ -131,9 +144,10 @@ export function createTransports(
     onSocketIo: (request, response) => void socketIo.request(request, response),
     onOutcome: observer.request,
   });
+  const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];
   return {
     async open() {
-      await http.ready();
+      await Promise.all([http.ready(), relay?.open()]);
       listener.markReady();
       heartbeat.start();
     },
@@ -142,10 +156,21 @@ export function createTransports(
       heartbeat.stop();
       sockets.announceShutdown(reason);
       streams.announceShutdown(reason);
+      relay?.announceShutdown(reason);
       listener.stopAccepting();
     },
+    async closePublicDoor(reason) {
+      lifecycle.end();
+      sockets.announceShutdown(reason);
+      streams.announceShutdown(reason, NOT_RELAYED);
+      await Promise.all([...closePublic(), streams.closeAll(NOT_RELAYED)]);
+    },
+    evict(sessionId) {
+      relay?.evict(sessionId);
+      streams.closeSession(sessionId);
+    },
     async closeConnections() {
-      await Promise.all([sockets.closeAll(), streams.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()]);
+      await Promise.all([...closePublic(), streams.closeAll(), relay?.closeConnections()]);
     },
     async close() {
       listener.destroyConnections();

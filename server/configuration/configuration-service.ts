@@ -25,7 +25,7 @@ import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 export interface ConfigurationServiceOptions {
   readonly store: ConfigStore;
-  readonly sessions: SessionFinder;
+  readonly sessions: SessionFinder<unknown>;
   /** Logs a failure that is not reported to any client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }

@@ -4,6 +4,10 @@ import { GatewayError } from "../request/gateway-error.ts";
 export class Lifecycle {
   #ending = false;
 
+  get isEnding(): boolean {
+    return this.#ending;
+  }
+
   /** Starts the shutdown: `check` throws from now on. */
   end(): void {
     this.#ending = true;

@@ -1,6 +1,7 @@
 import { CLOSE_CODES, type CloseCode } from "../../generated/gateway/close-codes.ts";
 import type { Handlers } from "../../generated/gateway/handlers.ts";
 import { serializeError } from "../../generated/gateway/serializers.ts";
+import { Elsewhere } from "../foundation/gateways.ts";
 import type { Denials } from "../journal/denials.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Tracing } from "../observability/tracing.ts";
@@ -40,6 +41,16 @@ export interface MessageConnection extends Subscriber {
   close(code: CloseCode, reason: string): void;
 }
 
+/** Decides which gateway of a cluster handles a message. */
+export interface MessageRouter<Connection> {
+  /**
+   * @param handle handles the message on this gateway, and returns its outcome; may throw `Elsewhere`
+   * @returns the outcome, once the message has been answered
+   * @throws GatewayError that has not been sent yet
+   */
+  route(connection: Connection, frame: Buffer, decoded: DecodedMessage, handle: () => Promise<string>): Promise<string>;
+}
+
 export interface MessagePipelineOptions<Connection> {
   handlers: Handlers<Call<SessionRuntime, Connection>>;
   sessions: SessionFinder<SessionRuntime>;
@@ -49,6 +60,8 @@ export interface MessagePipelineOptions<Connection> {
   onOutcome: (outcome: MessageOutcome) => void;
   /** Records messages that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
+  /** Absent if the gateway is alone. */
+  router?: MessageRouter<Connection> | undefined;
 }
 
 /** Fields of a message that the error echoes. */
@@ -69,20 +82,36 @@ export class MessagePipeline<Connection extends MessageConnection> {
     this.#options = options;
   }
 
-  /** Handles one frame. Resolves when it has been answered; never rejects. @param arrivedAt time on the clock of `performance.now()` */
-  async receive(connection: Connection, frame: Buffer, isBinary: boolean, arrivedAt: number): Promise<void> {
+  /** Handles one frame. Resolves with its outcome when it has been answered; never rejects. @param arrivedAt time on the clock of `performance.now()` */
+  async receive(connection: Connection, frame: Buffer, isBinary: boolean, arrivedAt: number): Promise<string> {
     const start = performance.now();
     const decoded = decode(frame, isBinary);
     const type = "row" in decoded ? decoded.row.type : "";
     const rateLimit = connection.admit(type, arrivedAt);
     const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });
     const outcome =
-      "refusal" in decoded ? this.#refuse(connection, rateLimit, decoded) : await this.#handle(connection, rateLimit, decoded);
+      "refusal" in decoded ? this.#refuse(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
     span.end(outcome === "ok" ? undefined : outcome);
     this.#options.onOutcome({ type, outcome, durationMs: performance.now() - start });
     if (rateLimit.kind === "flooding") connection.close(CLOSE_CODES.FLOODING, "The connection exceeded the message rate for too long.");
+    return outcome;
   }
 
+  #route(connection: Connection, rateLimit: RateLimitResult, frame: Buffer, decoded: DecodedMessage): Promise<string> {
+    const { router } = this.#options;
+    // Pings must be answered while the database is away, and rejected messages must not load it.
+    if (router === undefined || decoded.row.type === "ping" || rateLimit.kind !== "admitted") {
+      return this.#handle(connection, rateLimit, decoded);
+    }
+    return router
+      .route(connection, frame, decoded, () => this.#handle(connection, rateLimit, decoded))
+      .catch((error: unknown) => {
+        const refusal = toGatewayError(error, () => this.#logFor(connection, decoded.message));
+        return this.#sendError(connection, refusal, addresseeOf(decoded.message));
+      });
+  }
+
+  /** @throws Elsewhere if there is a router */
   async #handle(connection: Connection, rateLimit: RateLimitResult, { row, message }: DecodedMessage): Promise<string> {
     const log = () => this.#logFor(connection, message);
     try {
@@ -107,6 +136,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       }
       return "ok";
     } catch (error) {
+      if (error instanceof Elsewhere && this.#options.router !== undefined) throw error;
       const refusal = toGatewayError(error, log);
       const { membership, address, clientId } = connection;
       if (refusal.code === "FORBIDDEN" && membership !== null) {

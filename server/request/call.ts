@@ -31,6 +31,8 @@ export interface HttpContext {
   end: () => Promise<void>;
   /** Creates the logger of this request. */
   log: () => Logger;
+  /** Whether the client is connected to another gateway. */
+  isRelayed?: boolean;
 }
 
 /** A request with an `Idempotency-Key`. */

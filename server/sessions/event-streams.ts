@@ -12,7 +12,14 @@ import type { SessionRuntime } from "./session-runtime.ts";
 export const SSE_TYPE = "text/event-stream";
 
 /** The response that a stream is written to. */
-type StreamResponse = Pick<HttpContext, "closed" | "end" | "log">;
+type StreamResponse = Pick<HttpContext, "closed" | "end" | "log" | "isRelayed">;
+
+type Selection = (response: StreamResponse) => boolean;
+
+const ALL: Selection = () => true;
+
+/** Selects the streams of clients that are connected to this gateway. */
+export const NOT_RELAYED: Selection = ({ isRelayed }) => !isRelayed;
 
 /** Source of the events of a stream. */
 export interface Subscription {
@@ -26,8 +33,9 @@ export interface Subscription {
 export class EventStreams {
   readonly #broadcaster: Broadcaster;
   readonly #source: EventSource;
-  readonly #open = new Set<EventStream>();
-  #closing = false;
+  readonly #open = new Map<EventStream, StreamResponse>();
+  /** Selects the responses that take no more streams. */
+  #isClosed: Selection = () => false;
 
   constructor(broadcaster: Broadcaster, source: EventSource) {
     this.#broadcaster = broadcaster;
@@ -40,7 +48,7 @@ export class EventStreams {
   async *open(session: SessionRuntime, cursor: { afterSeq?: number; epoch?: string }, response: StreamResponse): AsyncGenerator<string> {
     await session.lastSettings.load();
     // The client may have disconnected before the first read.
-    if (response.closed.aborted || this.#closing) return;
+    if (response.closed.aborted || this.#isClosed(response)) return;
     const sessionId = session.record.id;
     const snapshot = session.snapshot();
     const plan = planReplay(cursor, snapshot);
@@ -72,7 +80,7 @@ export class EventStreams {
 
   /** Opens a stream of the activity of a tenant's sessions. It ends like that of a session. */
   async *openActivity(feed: ActivityFeed, recent: number, tenantId: string, response: StreamResponse): AsyncGenerator<string> {
-    if (response.closed.aborted || this.#closing) return;
+    if (response.closed.aborted || this.#isClosed(response)) return;
     const stream = new EventStream(response.end);
     yield* this.#serve(stream, response, {
       join: () => this.#broadcaster.joinTenant(tenantId, stream),
@@ -93,7 +101,7 @@ export class EventStreams {
 
   /** Opens a stream of another source. It ends like that of a session. */
   async *openFrom(response: StreamResponse, subscribe: (stream: EventStream) => Subscription): AsyncGenerator<string> {
-    if (response.closed.aborted || this.#closing) return;
+    if (response.closed.aborted || this.#isClosed(response)) return;
     const stream = new EventStream(response.end);
     yield* this.#serve(stream, response, subscribe(stream));
   }
@@ -103,7 +111,7 @@ export class EventStreams {
     response.closed.addEventListener("abort", stop, { once: true });
     const heartbeat = setInterval(() => stream.push(": heartbeat\n\n"), LIMITS.heartbeatInterval);
     join();
-    this.#open.add(stream);
+    this.#open.set(stream, response);
     try {
       const first = await start();
       if (first !== undefined) yield first;
@@ -117,14 +125,19 @@ export class EventStreams {
   }
 
   /** Sends `server_shutdown` to every stream. */
-  announceShutdown(reason: string): void {
+  announceShutdown(reason: string, which = ALL): void {
     const event = sse("server_shutdown", serializeServerShutdown({ reason, reconnectAfterMs: LIMITS.reconnectAfterShutdown }));
-    for (const stream of this.#open) stream.push(event);
+    for (const [stream, response] of this.#open) if (which(response)) stream.push(event);
   }
 
   /** Ends all streams. Resolves when their responses have ended. */
-  async closeAll(): Promise<void> {
-    this.#closing = true;
-    await Promise.all([...this.#open].map((stream) => stream.end()));
+  async closeAll(which = ALL): Promise<void> {
+    if (this.#isClosed !== ALL) this.#isClosed = which;
+    await Promise.all([...this.#open].filter(([, response]) => which(response)).map(([stream]) => stream.end()));
+  }
+
+  /** Ends the streams of a session. Their clients reconnect with `Last-Event-ID`. */
+  closeSession(sessionId: string): void {
+    for (const stream of this.#open.keys()) if (stream.sessionId === sessionId) void stream.end();
   }
 }

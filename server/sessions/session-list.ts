@@ -4,6 +4,7 @@ import { isDelayed } from "../../log/storage-error.ts";
 import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { CONTAINS_WORDS, foldText } from "../storage/fold-text.ts";
 import type { Storage } from "../storage/storage.ts";
+import type { RemoteSessions } from "./remote-sessions.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { fromRow, type SessionRow, toSession } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
@@ -16,6 +17,8 @@ type Position = [updatedAt: number, id: string];
 
 /** Lists the sessions of a tenant: those in memory with their current state, the others as stored. */
 export class SessionList {
+  /** Null if the gateway is alone. */
+  remote: RemoteSessions | null = null;
   readonly #storage: Storage;
   readonly #sessions: SessionDirectory;
 
@@ -65,8 +68,32 @@ export class SessionList {
         return session === undefined ? toSession(fromRow(row)) : committedSession(session, () => row);
       }),
     );
-    return { sessions, nextCursor };
+    return { sessions: this.remote === null ? sessions : await this.#withRemote(tenantId, sessions, this.remote), nextCursor };
   }
+
+  /** Returns the committed state of those of some sessions that are in memory. */
+  async inMemory(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
+    const loaded = await Promise.all(sessionIds.map((id) => this.#sessions.loaded(tenantId, id)?.catch(() => undefined)));
+    const present = async ({ record, log }: SessionRuntime) => {
+      const seen = toSession(record);
+      await log.whenCommitted(seen.lastSeq);
+      return seen;
+    };
+    return Promise.all(loaded.filter((session) => session !== undefined).map(present));
+  }
+
+  /** Replaces the sessions whose rows lag behind by the state at their owners. */
+  async #withRemote(tenantId: string, sessions: Session[], remote: RemoteSessions): Promise<Session[]> {
+    const ids = sessions.filter((session) => isChanging(session) && !this.#sessions.loaded(tenantId, session.id)).map(({ id }) => id);
+    if (ids.length === 0) return sessions;
+    const current = new Map((await remote.current(tenantId, ids)).map((session) => [session.id, session]));
+    return sessions.map((session) => current.get(session.id) ?? session);
+  }
+}
+
+/** Whether a session changes without its row: while a turn streams, and while its repository is cloned. */
+function isChanging({ status, repository }: Session): boolean {
+  return status === "activating" || status === "running" || status === "waiting" || repository?.state === "cloning";
 }
 
 /**

@@ -100,14 +100,14 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       creationEntry(call.origin, record),
       ...also(record),
     ]);
-    return { session: this.announceCreation(call, runtime) };
+    return { session: await this.announceCreation(call, runtime) };
   }
 
   /** Announces a new session to the other connections of the tenant, and begins to clone its repository. */
-  announceCreation(call: SessionCall, session: SessionRuntime): Session {
+  async announceCreation(call: SessionCall, session: SessionRuntime): Promise<Session> {
     const { id, repository } = session.record;
     if (repository !== null) this.#options.repositories.begin(call.membership.tenantId, id);
-    return this.#announced(call, serializeSessionCreated, toSession(session.record)).session;
+    return (await this.#announced(call, serializeSessionCreated, toSession(session.record))).session;
   }
 
   async renameSession({ name }: RenameSessionReceived, call: SessionCall) {
@@ -159,7 +159,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       if (!(error instanceof StorageError && error.failure === "condition")) warn(tenantId, record.id, "naming a session failed", error);
       return false;
     }
-    broadcaster.announceName(textFrame(serializeSessionUpdated({ session: toSession(record) })), tenantId);
+    void broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId, showsNames: true });
     return true;
   }
 
@@ -176,7 +176,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       const statement = { sql: "UPDATE sessions SET repository = ? WHERE id = ?", params: [JSON.stringify(stored), sessionId] };
       await storage.transact({ kind: "registry", tenantId }, [statement]);
     }
-    broadcaster.announce(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId }, null);
+    await broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId });
   }
 
   /** @param also see `createSession` */
@@ -187,7 +187,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     await session.close("archived");
     await this.#options.repositories.end(session.record.id);
     try {
-      return this.#announced(call, serializeSessionArchived, await this.#change(call, { archived: true }, undefined, also));
+      return await this.#announced(call, serializeSessionArchived, await this.#change(call, { archived: true }, undefined, also));
     } catch (error) {
       session.reopen();
       throw error;
@@ -205,10 +205,12 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
 
   async deleteSession({ sessionId }: DeleteSessionReceived, call: SessionCall) {
     await this.#remove(call);
-    this.#options.activity.deleted(sessionId);
+    this.#options.activity.deleted(call.membership.tenantId, sessionId);
     const frame = textFrame(serializeSessionDeleted({ sessionId }));
-    this.#options.broadcaster.announce(frame, { tenantId: call.membership.tenantId, sessionId }, call.connection);
-    this.#options.broadcaster.removeLog(sessionId);
+    const { broadcaster } = this.#options;
+    const announced = broadcaster.announceEverywhere(frame, { tenantId: call.membership.tenantId, sessionId }, call.connection);
+    broadcaster.removeLog(sessionId);
+    await announced;
     return { sessionId };
   }
 
@@ -230,7 +232,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    * @throws GatewayError VERSION_CONFLICT
    */
   async update(call: SessionCall, change: SessionChange, expectedVersion?: number): Promise<Session> {
-    const { session } = this.#announced(call, serializeSessionUpdated, await this.#change(call, change, expectedVersion));
+    const { session } = await this.#announced(call, serializeSessionUpdated, await this.#change(call, change, expectedVersion));
     return session;
   }
 
@@ -285,8 +287,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /** Sends an event about a session to the other connections of the tenant. */
-  #announced(call: SessionCall, serialize: (event: { session: Session }) => string, session: Session): { session: Session } {
-    this.#options.broadcaster.announce(textFrame(serialize({ session })), { tenantId: call.membership.tenantId }, call.connection);
+  async #announced(call: SessionCall, serialize: (event: { session: Session }) => string, session: Session): Promise<{ session: Session }> {
+    const { membership, connection } = call;
+    await this.#options.broadcaster.announceEverywhere(textFrame(serialize({ session })), { tenantId: membership.tenantId }, connection);
     return { session };
   }
 }

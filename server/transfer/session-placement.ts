@@ -38,7 +38,7 @@ export async function placeSessions(records: readonly SessionRecord[], run: Tran
     records.flatMap((record) => registration(record, job.id, origin)),
   );
   for (const record of records)
-    broadcaster.announce(textFrame(serializeSessionCreated({ session: toSession(record) })), { tenantId }, null);
+    await broadcaster.announceEverywhere(textFrame(serializeSessionCreated({ session: toSession(record) })), { tenantId });
 }
 
 function registration(record: SessionRecord, importId: string, origin: Origin): Statement[] {

@@ -19,7 +19,7 @@ export interface TransferServices {
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant">;
-  readonly broadcaster: Pick<Broadcaster, "announce">;
+  readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly members: Pick<MemberDirectory, "current" | "list">;
   readonly roles: Pick<RoleStore, "list" | "read" | "write">;

@@ -45,11 +45,12 @@ export class Admission {
     const { membership } = caller;
     connection.membership = membership;
     // Messages to a tenant are about its sessions.
-    if (membership.may("session:read")) broadcaster.joinTenant(membership.tenantId, connection);
-    else this.#leave(connection);
+    if (!membership.may("session:read")) this.#leave(connection);
+    else if (!connection.isRelayed) broadcaster.joinTenant(membership.tenantId, connection);
     this.#expected(connection);
-    access.hold(connection, caller, "session:read");
+    if (!connection.isRelayed) access.hold(connection, caller, "session:read");
     connection.rooms?.renew(membership);
+    connection.relays?.renew();
   }
 
   /** Removes a closed connection from its tenant and its sessions. */

@@ -22,6 +22,16 @@ const REPLY_PATIENCE_MS = 10_000;
 /** Maximum duration of the closing handshake, in ms. */
 const CLOSE_TIMEOUT_MS = 2000;
 
+/** The connections that relay a client to other gateways. */
+export interface Relays {
+  /** Number of sessions that the client has joined through them. */
+  readonly joinedCount: number;
+  /** Passes on the caller's current access. Call it after the client has authenticated again. */
+  renew(): void;
+  /** Call it once the client's connection has closed, and its messages are handled. */
+  close(end: { isLost: boolean }): void;
+}
+
 /**
  * WebSocket connection of a client. Writes frames directly to the socket, one buffer per event-loop tick; the WebSocket library
  * reads and handles the protocol.
@@ -36,6 +46,8 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   /** Time of the last data from the client, on the clock of `performance.now()`. */
   lastHeard: number;
   rooms: RoomSeat | null = null;
+  /** Null until one of its messages is passed on to another gateway. */
+  relays: Relays | null = null;
   #rate: RateWindow | null = null;
   #triggerRate: RateWindow | null = null;
   #joined: Map<string, Replay> | null = null;
@@ -69,9 +81,14 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     return this.#closed;
   }
 
+  /** Whether the client is connected to another gateway, which sends it the messages to its tenant and ends its access. */
+  get isRelayed(): boolean {
+    return false;
+  }
+
   /** Only authenticated connections receive heartbeats. */
   get takesHeartbeats(): boolean {
-    return this.membership !== null;
+    return this.membership !== null && !this.isRelayed;
   }
 
   /** Ids of the sessions that it has joined. */
@@ -79,8 +96,9 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     return this.#joined?.keys() ?? [];
   }
 
+  /** Number of sessions that it has joined, on all gateways. */
   get joinedCount(): number {
-    return this.#joined?.size ?? 0;
+    return (this.#joined?.size ?? 0) + (this.relays?.joinedCount ?? 0);
   }
 
   hasJoined(sessionId: string): boolean {
@@ -111,8 +129,8 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   reply(json: string): Promise<void> | undefined {
     const frame = textFrame(json);
     const { writableLength } = this.#socket;
-    if (writableLength > 0 && writableLength + frame.length > LIMITS.sendBufferBytes) return this.#replyLater(frame);
-    this.#writeReply(frame);
+    if (writableLength > 0 && writableLength + frame.length > LIMITS.sendBufferBytes) return this.replyLater(frame);
+    this.writeReply(frame);
     return undefined;
   }
 
@@ -201,15 +219,16 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     else this.#socket.write(frame);
   }
 
-  async #replyLater(frame: Buffer): Promise<void> {
+  /** Writes a reply once the client has read most of what was sent before. */
+  protected async replyLater(frame: Buffer): Promise<void> {
     const stop = startResponseTimeout(REPLY_PATIENCE_MS, () => this.#closeSlow());
     await this.drained();
     stop();
-    this.#writeReply(frame);
+    this.writeReply(frame);
   }
 
   /** Writes a reply. If it fills the send buffer, raises the limit until it is sent, so that events after it do not close the connection. */
-  #writeReply(frame: Buffer): void {
+  writeReply(frame: Buffer): void {
     if (!this.#isWritable) return;
     const needed = this.#socket.writableLength + frame.length + WATERMARK_BYTES;
     if (needed <= LIMITS.sendBufferBytes) {

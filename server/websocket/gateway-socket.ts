@@ -5,6 +5,14 @@ import type { ClientConnection } from "./client-connection.ts";
 /** Close codes that the library uses when a frame violates RFC 6455. */
 const PROTOCOL_ERRORS = new Set([1002, 1003, 1007]);
 
+/** Close codes of a client that does not intend to reconnect: normal closure, and none. */
+const DELIBERATE_CLOSES = new Set([1000, 1005]);
+
+/** Whether a client that has closed its connection with a code may reconnect. */
+export function isLost(code: number): boolean {
+  return !DELIBERATE_CLOSES.has(code);
+}
+
 /** Receives the events of a socket. */
 export interface SocketOwner {
   received(socket: GatewaySocket, connection: ClientConnection, frame: Buffer, isBinary: boolean): void;

@@ -7,7 +7,7 @@ const HIGH_WATERMARK_BYTES = 1024 * 1024;
 
 interface QueuedMessage {
   readonly bytes: number;
-  readonly handle: () => Promise<void>;
+  readonly handle: () => Promise<unknown>;
 }
 
 /** Handles the messages of one connection one after the other, in order of arrival. */
@@ -22,7 +22,7 @@ export class MessageQueue {
   }
 
   /** Adds a message. `handle` must never reject. */
-  add(bytes: number, handle: () => Promise<void>): void {
+  add(bytes: number, handle: () => Promise<unknown>): void {
     this.#waiting.push({ bytes, handle });
     this.#bytes += bytes;
     if (this.#isFull && !this.#socket.isPaused) this.#socket.pause();

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from "node:http";
+import type { Gateways } from "../foundation/gateways.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import type { Authenticated } from "../people/access/open-access.ts";
 import type { Authenticator } from "../people/auth/authenticator.ts";
@@ -7,6 +8,7 @@ import { GatewayError } from "../request/gateway-error.ts";
 
 export interface UpgradeGuardOptions {
   authenticator: Authenticator;
+  gateways: Pick<Gateways, "isCluster" | "sync">;
   lifecycle: Lifecycle;
   /** Whether every client is accepted as the developer, from any origin. */
   devMode: boolean;
@@ -45,6 +47,7 @@ export class UpgradeGuard {
   async authenticate({ headers }: IncomingMessage, token: string | null, address: string): Promise<Authenticated | null> {
     const bearer = /^Bearer (.+)$/i.exec(headers.authorization ?? "")?.[1] ?? token;
     if (bearer === null && !this.#options.devMode) return null;
+    if (this.#options.gateways.isCluster) await this.#options.gateways.sync();
     return this.#options.authenticator.authenticate(bearer ?? "", address);
   }
 }

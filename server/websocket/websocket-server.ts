@@ -21,16 +21,13 @@ import { GatewayError } from "../request/gateway-error.ts";
 import { toGatewayError } from "../request/report-error.ts";
 import type { Admission } from "./admission.ts";
 import { ClientConnection } from "./client-connection.ts";
-import { GatewaySocket, type SocketOwner } from "./gateway-socket.ts";
+import { GatewaySocket, isLost, type SocketOwner } from "./gateway-socket.ts";
 import type { Heartbeat } from "./heartbeat.ts";
 import { MessageQueue } from "./message-queue.ts";
 import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
 import { limitPayload } from "./payload-limit.ts";
 import { refuseHandshake, refuseUpgrade } from "./refuse-upgrade.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
-
-/** Close codes of a client that does not intend to reconnect: normal closure, and none. */
-const DELIBERATE_CLOSES = new Set([1000, 1005]);
 
 export interface WebSocketServerOptions {
   pipeline: MessagePipeline<ClientConnection>;
@@ -161,7 +158,10 @@ export class GatewayWebSocketServer implements SocketOwner {
     this.#options.heartbeat.remove(connection);
     this.#options.admission.dismiss(connection);
     // Events that the client has sent before it closed the connection still reach their rooms.
-    this.#queues.get(connection)?.add(0, async () => connection.rooms?.close({ isLost: !DELIBERATE_CLOSES.has(code) }));
+    this.#queues.get(connection)?.add(0, async () => {
+      connection.rooms?.close({ isLost: isLost(code) });
+      connection.relays?.close({ isLost: isLost(code) });
+    });
     if (this.#connections.size === 0) for (const resolve of this.#whenEmpty.splice(0)) resolve();
   }
 }

@@ -30,7 +30,8 @@ export class PeerServer {
   readonly #key: Buffer;
   readonly #sockets = new Set<Socket>();
   #calls: PeerHandlers["request"] | null = null;
-  #relay: PeerHandlers | null = null;
+  /** Handlers by the beginning of their paths. */
+  readonly #relays = new Map<string, Partial<PeerHandlers>>();
 
   private constructor(server: Server, { peerKey, peerUrl }: ClusterConfig) {
     this.#server = server;
@@ -57,9 +58,9 @@ export class PeerServer {
     this.#calls = handler;
   }
 
-  /** Passes all other requests to handlers. */
-  relay(handlers: PeerHandlers): void {
-    this.#relay = handlers;
+  /** Passes the requests whose path begins with a prefix to handlers. */
+  relay(prefix: string, handlers: Partial<PeerHandlers>): void {
+    this.#relays.set(prefix, handlers);
   }
 
   /** Closes the port and all connections. */
@@ -69,21 +70,26 @@ export class PeerServer {
   }
 
   #request(request: IncomingMessage, response: ServerResponse): void {
-    const isCall = request.url?.startsWith(CALLS) ?? false;
+    const handle = request.url?.startsWith(CALLS) ? this.#calls : this.#handlerOf(request, "request");
     if (!this.#hasKey(request)) response.writeHead(401, { connection: "close" }).end();
-    else if (isCall && this.#calls !== null) this.#calls(request, response);
-    else if (!isCall && this.#relay !== null) this.#relay.request(request, response);
+    else if (handle !== null) handle(request, response);
     else response.writeHead(503, { connection: "close" }).end();
   }
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const hasKey = this.#hasKey(request);
-    if (hasKey && this.#relay !== null) {
-      this.#relay.upgrade(request, socket, head);
+    const handle = this.#handlerOf(request, "upgrade");
+    if (hasKey && handle !== null) {
+      handle(request, socket, head);
       return;
     }
     socket.on("error", () => socket.destroy());
     socket.end(`HTTP/1.1 ${hasKey ? "503 Service Unavailable" : "401 Unauthorized"}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
+  }
+
+  #handlerOf<Kind extends keyof PeerHandlers>({ url = "" }: IncomingMessage, kind: Kind): PeerHandlers[Kind] | null {
+    const [, handlers] = this.#relays.entries().find(([prefix, found]) => url.startsWith(prefix) && kind in found) ?? [];
+    return handlers?.[kind] ?? null;
   }
 
   /** Checks the key, and removes it from the request. */

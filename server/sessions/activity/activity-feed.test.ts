@@ -4,7 +4,8 @@ import type { Session, SessionActivity } from "../../../generated/gateway/types.
 import { payloads } from "../../../log/text-frame.ts";
 import { type ActivityReader, Broadcaster } from "../log/broadcaster.ts";
 import { initialState } from "../state/session-state.ts";
-import { type ActiveSession, ActivityFeed } from "./activity-feed.ts";
+import { ActivityFeed } from "./activity-feed.ts";
+import type { ActiveSession } from "./activity-query.ts";
 import { idleActivity } from "./session-activity.ts";
 
 const TENANT = "acme";
@@ -81,7 +82,7 @@ test("sessions that change or are deleted while a reader receives the state are 
   const watching = feed.watch(TENANT, reader, 53);
   await reader.read();
   await expect.poll(() => reader.names.length, { interval: 1 }).toBe(50);
-  feed.deleted("50");
+  feed.deleted(TENANT, "50");
   loaded.set("51", loadedSession(sessionOf("51", "renamed")));
   await reader.read();
   await reader.read();

@@ -3,18 +3,9 @@ import { serializeActivitySynced, serializeSessionActivity } from "../../../gene
 import type { Session } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../log/text-frame.ts";
 import type { ActivityReader, Broadcaster } from "../log/broadcaster.ts";
-import type { SessionLog } from "../log/session-log.ts";
-import type { SessionState } from "../state/session-state.ts";
+import type { ActivityReport, RemoteSessions } from "../remote-sessions.ts";
+import { type ActiveSession, type ActivityQuery, committed, queryActivities } from "./activity-query.ts";
 import { type Activity, idleActivity, isAtWork } from "./session-activity.ts";
-
-/** A session in memory, as far as its activity is reported. */
-export interface ActiveSession {
-  readonly record: { readonly id: string; readonly version: number; readonly lastSeq: number };
-  readonly log: Pick<SessionLog, "whenCommitted">;
-  readonly state: SessionState;
-  /** The activity as of the last event, which may not be committed yet. */
-  activity(): Activity;
-}
 
 export interface ActivityFeedOptions {
   broadcaster: Broadcaster;
@@ -26,11 +17,11 @@ export interface ActivityFeedOptions {
   recentSessions: (tenantId: string, limit: number) => Promise<Session[]>;
 }
 
-/**
- * Sessions that a reader still has to receive before it receives live changes, by ID: from memory, or as stored. Null stands for
- * `activity_synced`.
- */
-type Backlog = Map<string, ActiveSession | Session | null>;
+/** A session in memory, as another gateway has reported it, or as stored. Null stands for `activity_synced`. */
+type Entry = ActiveSession | ActivityReport | Session | null;
+
+/** Sessions that a reader still has to receive before it receives live changes, by ID. */
+type Backlog = Map<string, Entry>;
 
 /** Number of sessions that are sent at once. */
 const BATCH = 50;
@@ -42,6 +33,8 @@ const PACE_MS = 25;
  * a whole, so that later reports replace earlier ones. A slow reader receives only the latest one of each session.
  */
 export class ActivityFeed {
+  /** Null if the gateway is alone. */
+  remote: RemoteSessions | null = null;
   readonly #options: ActivityFeedOptions;
   /** Changed sessions by tenant, while they are being reported. */
   readonly #changed = new Map<string, Set<ActiveSession>>();
@@ -59,7 +52,7 @@ export class ActivityFeed {
     const due = this.#changed.get(tenantId);
     if (due !== undefined) {
       due.add(session);
-    } else if (this.#options.broadcaster.watchers(tenantId).size > 0) {
+    } else if (this.#options.broadcaster.watchers(tenantId).size > 0 || this.remote?.isWatched(tenantId)) {
       const changed = new Set([session]);
       this.#changed.set(tenantId, changed);
       void this.#report(tenantId, changed);
@@ -67,8 +60,28 @@ export class ActivityFeed {
   }
 
   /** Call before the deletion of a session is announced. No report of it follows. */
-  deleted(sessionId: string): void {
+  deleted(tenantId: string, sessionId: string): void {
+    this.deletedElsewhere(sessionId);
+    this.remote?.deleted(tenantId, sessionId);
+  }
+
+  /** Like `deleted`, for a session of another gateway. */
+  deletedElsewhere(sessionId: string): void {
     if (this.#backlogs.size > 0) this.#deleted.add(sessionId);
+  }
+
+  /** Passes the reports of another gateway on to the watchers. */
+  received(tenantId: string, reports: readonly ActivityReport[]): void {
+    this.#deliver(tenantId, reports, reports);
+  }
+
+  /** Returns the selected activities of a tenant on all gateways, sorted by ID. @throws GatewayError OWNER_UNAVAILABLE */
+  async query(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
+    const elsewhere = (await this.remote?.activities(tenantId, query)) ?? [];
+    const here = await queryActivities(await this.#options.sessionsOf(tenantId), query);
+    // A session that moves may be in both.
+    const byId = new Map([...elsewhere, ...here].map((activity) => [activity.session.id, activity]));
+    return [...byId.values()].sort((left, right) => (left.session.id < right.session.id ? -1 : 1)).slice(0, query.count);
   }
 
   /**
@@ -77,17 +90,12 @@ export class ActivityFeed {
    * @param recent number of idle sessions to send
    */
   async watch(tenantId: string, reader: ActivityReader, recent: number): Promise<void> {
-    const { broadcaster, sessionsOf, recentSessions } = this.#options;
-    if (!broadcaster.watchActivity(tenantId, reader)) return;
+    if (!this.#options.broadcaster.watchActivity(tenantId, reader)) return;
     const backlog: Backlog = new Map();
     this.#backlogs.set(reader, backlog);
     try {
-      for (const session of waitingFirst((await sessionsOf(tenantId)).filter((session) => isAtWork(session.activity())))) {
-        backlog.set(session.record.id, session);
-      }
-      for (const session of recent === 0 ? [] : await recentSessions(tenantId, recent)) {
-        if (!backlog.has(session.id)) backlog.set(session.id, session);
-      }
+      // Changes that were reported meanwhile are in the backlog, and any later change follows them.
+      for (const [id, entry] of await this.#current(tenantId, recent)) if (!backlog.has(id)) backlog.set(id, entry);
       backlog.set("", null);
       await this.#send(tenantId, reader, backlog);
     } catch (error) {
@@ -100,6 +108,24 @@ export class ActivityFeed {
   unwatch(tenantId: string, reader: ActivityReader): void {
     this.#endBacklog(reader);
     this.#options.broadcaster.unwatchActivity(tenantId, reader);
+  }
+
+  /** Returns the sessions that wait, then the others at work, then the recent ones. A session may occur again. */
+  async #current(tenantId: string, recent: number): Promise<[string, Entry][]> {
+    const { sessionsOf, recentSessions } = this.#options;
+    await this.remote?.watch(tenantId);
+    const stored = recent === 0 ? [] : await recentSessions(tenantId, recent);
+    const elsewhere = (await this.remote?.activities(tenantId, { including: stored.map(({ id }) => id) })) ?? [];
+    const reports = new Map(elsewhere.map((activity) => [activity.session.id, reportOf(activity)]));
+    const atWork = [
+      ...(await sessionsOf(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
+      ...elsewhere.map((activity) => ({ activity, entry: reports.get(activity.session.id) ?? null })),
+    ].filter(({ activity }) => isAtWork(activity));
+    atWork.sort((left, right) => Math.sign(right.activity.pendingCount) - Math.sign(left.activity.pendingCount));
+    return [
+      ...atWork.map(({ activity, entry }): [string, Entry] => [activity.session.id, entry]),
+      ...stored.map((session): [string, Entry] => [session.id, reports.get(session.id) ?? session]),
+    ];
   }
 
   /** Sends the backlog of a reader, at the reader's pace, until it is empty or replaced. */
@@ -129,9 +155,10 @@ export class ActivityFeed {
     if (this.#backlogs.size === 0) this.#deleted.clear();
   }
 
-  async #encode(tenantId: string, session: ActiveSession | Session | null): Promise<Buffer | null> {
+  async #encode(tenantId: string, session: Entry): Promise<Buffer | null> {
     if (session === null) return textFrame(serializeActivitySynced({}));
     if ("record" in session) return encode(session);
+    if ("frame" in session) return session.frame;
     // It may have changed since it was read.
     const loaded = await this.#options.loaded(tenantId, session.id)?.catch(() => undefined);
     return loaded === undefined ? textFrame(serializeSessionActivity(idleActivity(session))) : encode(loaded);
@@ -143,19 +170,28 @@ export class ActivityFeed {
       const sessions = [...changed];
       changed.clear();
       const encoded = await encodeTogether(sessions, encode);
-      const frames = encoded.filter((frame, index) => frame !== null && sessions[index]?.state.closing !== "deleted") as Buffer[];
-      for (const watcher of this.#options.broadcaster.watchers(tenantId)) {
-        const backlog = this.#backlogs.get(watcher) ?? (watcher.isBehind ? this.#fallBehind(tenantId, watcher) : undefined);
-        if (backlog !== undefined) {
-          for (const session of sessions) backlog.set(session.record.id, session);
-        } else {
-          for (const frame of frames) watcher.deliverMessage(frame);
-          watcher.flush();
-        }
-      }
+      const reports = sessions.flatMap(({ record, state }, index) => {
+        const frame = encoded[index];
+        return frame && state.closing !== "deleted" ? [{ sessionId: record.id, frame }] : [];
+      });
+      this.#deliver(tenantId, reports, sessions);
+      this.remote?.report(tenantId, reports);
       await setTimeout(PACE_MS);
     }
     this.#changed.delete(tenantId);
+  }
+
+  /** @param entries take the place of the reports in backlogs */
+  #deliver(tenantId: string, reports: readonly ActivityReport[], entries: readonly (ActiveSession | ActivityReport)[]): void {
+    for (const watcher of this.#options.broadcaster.watchers(tenantId)) {
+      const backlog = this.#backlogs.get(watcher) ?? (watcher.isBehind ? this.#fallBehind(tenantId, watcher) : undefined);
+      if (backlog !== undefined) {
+        for (const entry of entries) backlog.set("record" in entry ? entry.record.id : entry.sessionId, entry);
+      } else {
+        for (const { frame } of reports) watcher.deliverMessage(frame);
+        watcher.flush();
+      }
+    }
   }
 
   /** Gathers the changes for a slow reader, and sends the latest state of each session once it has read the earlier ones. */
@@ -167,16 +203,15 @@ export class ActivityFeed {
   }
 }
 
-function waitingFirst(sessions: readonly ActiveSession[]): ActiveSession[] {
-  const isWaiting = ({ state }: ActiveSession) => state.requests.size > 0;
-  return [...sessions.filter(isWaiting), ...sessions.filter((session) => !isWaiting(session))];
+function reportOf(activity: Activity): ActivityReport {
+  return { sessionId: activity.session.id, frame: textFrame(serializeSessionActivity(activity)) };
 }
 
 /**
  * Encodes several sessions. Those that change while others are being encoded are encoded again, so that no old state follows a new one
  * that was announced meanwhile.
  */
-async function encodeTogether<Item extends ActiveSession | Session | null>(
+async function encodeTogether<Item extends Entry>(
   sessions: readonly Item[],
   encodeOne: (session: Item) => Promise<Buffer | null>,
 ): Promise<(Buffer | null)[]> {
@@ -199,16 +234,4 @@ async function encodeTogether<Item extends ActiveSession | Session | null>(
 async function encode(session: ActiveSession): Promise<Buffer | null> {
   const activity = await committed(session);
   return activity === null ? null : textFrame(serializeSessionActivity(activity));
-}
-
-/** Returns the activity of a session once it is committed; null if the session is being deleted. */
-export async function committed(session: ActiveSession): Promise<Activity | null> {
-  for (;;) {
-    const { version, lastSeq } = session.record;
-    const activity = session.activity();
-    await session.log.whenCommitted(lastSeq);
-    if (session.state.closing === "deleted") return null;
-    // A change of the name does not append an event. Read it again, so that an old name does not follow the new one.
-    if (session.record.version === version) return activity;
-  }
 }

@@ -1,5 +1,7 @@
 import { LogBroadcaster, type LogSubscriber } from "../../../log/log-broadcaster.ts";
+import { payloads, textFrame } from "../../../log/text-frame.ts";
 import { Topics } from "../../../log/topics.ts";
+import { ALONE, type Gateways } from "../../foundation/gateways.ts";
 import type { Membership } from "../../request/membership.ts";
 
 /** Receives the events of sessions and the messages to a tenant. */
@@ -10,6 +12,8 @@ export interface Subscriber extends LogSubscriber {
   readonly showsNames?: boolean;
   /** Access of its caller, if it is a connection that can carry messages about it. */
   readonly membership?: Membership | null;
+  /** ID of its connection, which is the same on all gateways that the connection is relayed to. */
+  readonly clientId?: string;
 }
 
 /** Subscriber to the activity of a tenant's sessions. */
@@ -20,10 +24,39 @@ export interface ActivityReader extends Subscriber {
   drained(): Promise<void>;
 }
 
+/** Recipients of a message: the connections of a tenant. */
+export interface Audience {
+  readonly tenantId: string;
+  /** Adds the subscribers of this session. */
+  readonly sessionId?: string;
+  /** Only connections that show the names that sessions get from their first prompts. */
+  readonly showsNames?: true;
+}
+
+/** A message for the clients of other gateways. */
+interface Announcement {
+  readonly json: string;
+  readonly to: Audience;
+  /** IDs of the connections that have received it through a relay, or as their reply. */
+  readonly except: readonly string[];
+}
+
+const TOPIC = "announcement";
+
 /** Distributes the events of sessions and other messages. Publishers encode a message once for all subscribers. */
 export class Broadcaster extends LogBroadcaster<Subscriber> {
   readonly #tenants = new Topics<Subscriber>();
   readonly #watchers = new Topics<ActivityReader>();
+  readonly #gateways: Gateways;
+
+  constructor(gateways: Gateways = ALONE) {
+    super();
+    this.#gateways = gateways;
+    gateways.subscribe<Announcement>(TOPIC, ({ json, to, except }) => {
+      const informed = new Set<string | undefined>(except);
+      deliver(textFrame(json), new Set([...this.#recipients(to)].filter(({ clientId }) => !informed.has(clientId))));
+    });
+  }
 
   joinTenant(tenantId: string, subscriber: Subscriber): void {
     this.#tenants.add(tenantId, subscriber);
@@ -60,28 +93,44 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
   }
 
   /**
-   * Sends a message to all connections of a tenant and all subscribers of a session, to each once.
+   * Sends a message to its recipients on this gateway, to each once.
    *
    * @param except subscriber that gets the news in another way, usually as its reply
    */
-  announce(frame: Buffer, to: { tenantId: string; sessionId?: string }, except: Subscriber | null): void {
-    const recipients = new Set(this.members(to.tenantId));
-    if (to.sessionId !== undefined) for (const subscriber of this.participants(to.sessionId)) recipients.add(subscriber);
+  announce(frame: Buffer, to: Audience, except: Subscriber | null): void {
+    const recipients = this.#recipients(to);
     if (except !== null) recipients.delete(except);
     deliver(frame, recipients);
   }
 
-  /** Sends a message of its own to each connection of a tenant. @param frameFor returns null for callers who get none */
+  /**
+   * Sends a message to its recipients on all gateways, to each once. Those on this gateway get it at once. Never rejects.
+   *
+   * @param except see `announce`
+   * @returns resolves when every gateway will deliver it before the reply to any later message
+   */
+  async announceEverywhere(frame: Buffer, to: Audience, except: Subscriber | null = null): Promise<void> {
+    this.announce(frame, to, except);
+    if (!this.#gateways.isCluster) return;
+    const informed = [except, ...(to.sessionId === undefined ? [] : this.participants(to.sessionId))];
+    const [json = ""] = payloads(frame);
+    const announcement: Announcement = { json, to, except: informed.flatMap((subscriber) => subscriber?.clientId ?? []) };
+    await this.#gateways.publish(TOPIC, announcement);
+  }
+
+  #recipients({ tenantId, sessionId, showsNames }: Audience): Set<Subscriber> {
+    const members = this.members(tenantId);
+    const recipients = new Set(showsNames ? members.values().filter((member) => member.showsNames) : members);
+    if (sessionId !== undefined) for (const subscriber of this.participants(sessionId)) recipients.add(subscriber);
+    return recipients;
+  }
+
+  /** Sends a message of its own to each connection of a tenant to this gateway. @param frameFor returns null for callers who get none */
   announceToEach(tenantId: string, frameFor: (caller: Membership) => Buffer | null): void {
     for (const subscriber of this.members(tenantId)) {
       const frame = subscriber.membership ? frameFor(subscriber.membership) : null;
       if (frame !== null) deliver(frame, new Set([subscriber]));
     }
-  }
-
-  /** Sends the name that a session got from its first prompt to the connections of the tenant that show it. */
-  announceName(frame: Buffer, tenantId: string): void {
-    deliver(frame, new Set([...this.members(tenantId)].filter(({ showsNames }) => showsNames)));
   }
 
   /** Sends a message to the subscribers of some sessions, to each once. @param except see `announce` */

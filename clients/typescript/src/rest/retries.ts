@@ -11,6 +11,8 @@ export type RetryPolicy = "read" | "keyed" | "never";
 /** Statuses of temporary failures. */
 const TRANSIENT: readonly number[] = [502, 503, 504];
 const TOO_MANY = 429;
+/** Codes of requests that a gateway has not processed, and that another one may. */
+const NOT_PROCESSED: readonly string[] = ["SHUTTING_DOWN", "OWNER_UNAVAILABLE"] satisfies ErrorCode[];
 
 /**
  * Whether to retry a failed request. Pure.
@@ -26,7 +28,7 @@ export function mayRetry(error: unknown, retryPolicy: RetryPolicy, isAgain: bool
   if (retryPolicy === "read") return TRANSIENT.includes(error.status);
   // An error response releases the key, so a repetition executes the request again. That is unsafe after an error of the
   // configuration store, which may have applied the change.
-  return retryPolicy === "keyed" && (error.code === ("SHUTTING_DOWN" satisfies ErrorCode) || (isAgain && isBeingHandled(error)));
+  return retryPolicy === "keyed" && (NOT_PROCESSED.includes(error.code) || (isAgain && isBeingHandled(error)));
 }
 
 /** Whether the first attempt is still in progress. Its response is available later. */

@@ -37,6 +37,7 @@ export const CORE_TABLES = `
     since timestamptz NOT NULL DEFAULT now()
   );
   CREATE INDEX claims_by_owner ON claims (owner);
+  CREATE INDEX claims_by_tenant ON claims (tenant_id, owner);
 
   -- Claims that were taken from a gateway that is gone.
   CREATE TABLE takeovers (

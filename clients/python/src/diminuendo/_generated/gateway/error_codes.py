@@ -69,6 +69,9 @@
 - `COMPACTED`: The requested revision has been compacted. Read the entries again and subscribe from the revision returned with them.
 - `SLOW_CONSUMER`: The client read too slowly. Rejoin the session with `afterSeq` to receive the missed events.
 - `SHUTTING_DOWN`: The gateway is shutting down, or is still starting and cannot verify tokens yet. The request was not processed.
+- `OWNER_UNAVAILABLE`: The gateway that owns the session or room did not answer, and no other one took over in time. The request was not processed.
+- `OUTCOME_UNKNOWN`: The gateway that owns the session or room failed while it handled the request, which may have taken effect. Read the resource
+  before sending the request again. A request with an `Idempotency-Key` is repeated instead.
 - `INTERNAL`: Internal error. The gateway's log contains the cause. Nothing was changed, unless `message` says that the request is kept:
   if the disk is full, accepted input such as an answer or guidance is processed as soon as there is space, and SHOULD NOT be
   sent again.
@@ -151,6 +154,8 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "COMPACTED": ErrorCodeFacts(410, -32006, False, False),
     "SLOW_CONSUMER": ErrorCodeFacts(503, -32043, True, False),
     "SHUTTING_DOWN": ErrorCodeFacts(503, -32044, True, False),
+    "OWNER_UNAVAILABLE": ErrorCodeFacts(503, -32049, True, False),
+    "OUTCOME_UNKNOWN": ErrorCodeFacts(502, -32062, False, False),
     "INTERNAL": ErrorCodeFacts(500, -32603, True, False),
 }
 
@@ -194,6 +199,8 @@ BY_RPC_CODE: Mapping[int, str] = {
     -32006: "COMPACTED",
     -32043: "SLOW_CONSUMER",
     -32044: "SHUTTING_DOWN",
+    -32049: "OWNER_UNAVAILABLE",
+    -32062: "OUTCOME_UNKNOWN",
     -32603: "INTERNAL",
 }
 """Code for a JSON-RPC error number, used if the error has no `data.code`."""

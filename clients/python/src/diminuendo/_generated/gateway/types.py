@@ -118,6 +118,8 @@ ErrorCode: TypeAlias = Literal[
     "COMPACTED",
     "SLOW_CONSUMER",
     "SHUTTING_DOWN",
+    "OWNER_UNAVAILABLE",
+    "OUTCOME_UNKNOWN",
     "INTERNAL",
 ]
 """Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number

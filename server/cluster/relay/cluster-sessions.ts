@@ -1,0 +1,135 @@
+import { setTimeout } from "node:timers/promises";
+import type { Session } from "../../../generated/gateway/types.ts";
+import { payloads, textFrame } from "../../../log/text-frame.ts";
+import { type Peer, Unreachable } from "../../foundation/gateways.ts";
+import type { ActivityFeed } from "../../sessions/activity/activity-feed.ts";
+import { type ActivityQuery, queryActivities } from "../../sessions/activity/activity-query.ts";
+import type { Activity } from "../../sessions/activity/session-activity.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { ActivityReport, RemoteSessions } from "../../sessions/remote-sessions.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionList } from "../../sessions/session-list.ts";
+import { OWNER_PATIENCE_MS, ownerUnavailable } from "./owner-search.ts";
+import type { PeerAccess } from "./peer-access.ts";
+import { WatchedTenants } from "./watched-tenants.ts";
+
+export interface ClusterSessionsOptions {
+  readonly peers: PeerAccess;
+  /** Returns the other gateways that own sessions of a tenant. */
+  readonly ownersOf: (tenantId: string) => Promise<readonly Peer[]>;
+  readonly directory: Pick<SessionDirectory, "ofTenant">;
+  readonly list: Pick<SessionList, "inMemory">;
+  readonly feed: Pick<ActivityFeed, "changed" | "received" | "deletedElsewhere">;
+  readonly broadcaster: Pick<Broadcaster, "watchers">;
+}
+
+interface Reports {
+  readonly tenantId: string;
+  readonly reports: readonly { readonly sessionId: string; readonly json: string }[];
+}
+
+const REPORTS = "activity.reports";
+const DELETED = "activity.deleted";
+const ACTIVITIES = "activity.query";
+const CURRENT = "sessions.current";
+/** Time for which a list waits for the state of running sessions before it uses the stored one, in ms. */
+const LIST_PATIENCE_MS = 2000;
+/** Pause before an owner that has not answered is asked again, in ms. */
+const RETRY_MS = 500;
+
+/** Exchanges the live state of sessions with the other gateways. */
+export class ClusterSessions implements RemoteSessions {
+  readonly #options: ClusterSessionsOptions;
+  readonly #watched: WatchedTenants;
+  /** Resolves when the last reports are committed. */
+  #reported: Promise<void> = Promise.resolve();
+
+  constructor(options: ClusterSessionsOptions) {
+    const { peers, directory, list, feed, broadcaster } = options;
+    const { gateways } = peers;
+    this.#options = options;
+    this.#watched = new WatchedTenants({
+      gateways,
+      hasWatchers: (tenantId) => broadcaster.watchers(tenantId).size > 0,
+      catchUp: async (tenantId) => {
+        for (const session of await directory.ofTenant(tenantId)) feed.changed(tenantId, session);
+      },
+    });
+    gateways.subscribe<Reports>(REPORTS, ({ tenantId, reports }) => {
+      if (broadcaster.watchers(tenantId).size === 0) return;
+      feed.received(
+        tenantId,
+        reports.map(({ sessionId, json }) => ({ sessionId, frame: textFrame(json) })),
+      );
+    });
+    gateways.subscribe<string>(DELETED, (sessionId) => feed.deletedElsewhere(sessionId));
+    gateways.serve<{ tenantId: string; query: ActivityQuery }>(ACTIVITIES, async ({ tenantId, query }) => {
+      const activities = await queryActivities(await directory.ofTenant(tenantId), query);
+      await this.#reported;
+      return activities;
+    });
+    gateways.serve<{ tenantId: string; sessionIds: string[] }>(CURRENT, ({ tenantId, sessionIds }) => list.inMemory(tenantId, sessionIds));
+  }
+
+  /** Learns from the other gateways which tenants they watch. */
+  start(): Promise<void> {
+    return this.#watched.start();
+  }
+
+  stop(): void {
+    this.#watched.stop();
+  }
+
+  watch(tenantId: string): Promise<void> {
+    return this.#watched.watch(tenantId);
+  }
+
+  isWatched(tenantId: string): boolean {
+    return this.#watched.isWatchedElsewhere(tenantId);
+  }
+
+  report(tenantId: string, reports: readonly ActivityReport[]): void {
+    if (reports.length === 0 || !this.isWatched(tenantId)) return;
+    const news: Reports = {
+      tenantId,
+      reports: reports.map(({ sessionId, frame }) => ({ sessionId, json: [...payloads(frame)].join("") })),
+    };
+    this.#reported = this.#options.peers.gateways.publish(REPORTS, news);
+  }
+
+  deleted(tenantId: string, sessionId: string): void {
+    if (this.isWatched(tenantId)) void this.#options.peers.gateways.publish(DELETED, sessionId);
+  }
+
+  async activities(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
+    const { peers, ownersOf } = this.#options;
+    const deadline = performance.now() + OWNER_PATIENCE_MS;
+    for (let left = OWNER_PATIENCE_MS; left > 0; left = deadline - performance.now()) {
+      const answers = await this.#ask<Activity>(await ownersOf(tenantId), ACTIVITIES, { tenantId, query }, left);
+      if (answers.every((answer) => answer !== null)) {
+        if (answers.length > 0) await peers.gateways.sync();
+        return answers.flat();
+      }
+      await setTimeout(RETRY_MS);
+    }
+    throw ownerUnavailable();
+  }
+
+  async current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
+    const answers = await this.#ask<Session>(await this.#options.ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_PATIENCE_MS);
+    return answers.flatMap((answer) => answer ?? []);
+  }
+
+  /** Calls several gateways. Returns null for each one that does not answer. */
+  #ask<Item>(owners: readonly Peer[], name: string, request: object, patienceMs: number): Promise<(Item[] | null)[]> {
+    const { gateways, search } = this.#options.peers;
+    const ask = (owner: Peer) =>
+      search
+        .whileAlive(owner, patienceMs, (signal) => gateways.call<Item[]>(owner, name, request, signal))
+        .catch((error: unknown) => {
+          if (error instanceof Unreachable) return null;
+          throw error;
+        });
+    return Promise.all(owners.map(ask));
+  }
+}

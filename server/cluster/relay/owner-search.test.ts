@@ -1,0 +1,47 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { Elsewhere, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { OWNER_PATIENCE_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
+
+const peer = (id: string): Peer => ({ id, address: `http://${id}.example` });
+const at = (id: string) => Promise.reject(new Elsewhere("session/1", peer(id)));
+
+function start() {
+  const listeners: ((id: string) => void)[] = [];
+  const search = new OwnerSearch({ onGone: (listener) => listeners.push(listener) });
+  return { search, declareGone: (id: string) => listeners.map((listener) => listener(id)) };
+}
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+test("gateways that name each other as the owner are asked a few times, and the request fails after the time limit", async () => {
+  const there = vi.fn(() => at("other"));
+  const settled = vi.fn();
+  start()
+    .search.follow(() => at("first"), there)
+    .catch(settled);
+  await vi.advanceTimersByTimeAsync(OWNER_PATIENCE_MS - 1);
+  expect(settled).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(2);
+  expect(settled).toHaveBeenCalledWith(expect.objectContaining({ code: "OWNER_UNAVAILABLE" }));
+  expect(there.mock.calls.length).toBeLessThan(20);
+});
+
+test("a request goes to the next owner as soon as the former one is gone", async () => {
+  const { search, declareGone } = start();
+  let owner = "first";
+  const settled = vi.fn();
+  const there = async ({ id }: Peer) => (id === "first" ? Promise.reject(new Unreachable()) : id);
+  void search.follow(() => at(owner), there).then(settled);
+  await vi.advanceTimersByTimeAsync(6000);
+  owner = "second";
+  declareGone("first");
+  await vi.advanceTimersByTimeAsync(0);
+  expect(settled).toHaveBeenCalledWith("second");
+});
+
+test("a request that may have had an effect is not repeated", async () => {
+  const there = vi.fn(() => Promise.reject(outcomeUnknown()));
+  await expect(start().search.follow(() => at("first"), there)).rejects.toMatchObject({ code: "OUTCOME_UNKNOWN" });
+  expect(there).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,92 @@
+import { Elsewhere, type Gateways, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+
+/** Maximum time that a request waits for an owner that answers, in ms. */
+export const OWNER_PATIENCE_MS = 10_000;
+/** Pauses between attempts in ms. They double from the first to the longest, and end early when the owner is gone. */
+const FIRST_PAUSE_MS = 20;
+const LONGEST_PAUSE_MS = 1000;
+
+/** Returns the error for a request that no owner has taken. */
+export function ownerUnavailable(): GatewayError {
+  return new GatewayError("OWNER_UNAVAILABLE", "The responsible gateway does not answer. Nothing was changed. Retry later.");
+}
+
+/** Returns the error for a request whose owner failed after it had received the request. */
+export function outcomeUnknown(): GatewayError {
+  const message = "The gateway that handled the request has failed. Check whether the request took effect before sending it again.";
+  return new GatewayError("OUTCOME_UNKNOWN", message);
+}
+
+/** Takes requests to the gateway that owns their subject, and waits for the next owner if that one does not answer. */
+export class OwnerSearch {
+  /** Listeners by the ID of the gateway whose end they wait for. */
+  readonly #listeners = new Map<string, Set<() => void>>();
+  readonly #patienceMs: number;
+
+  constructor(gateways: Pick<Gateways, "onGone">, patienceMs = OWNER_PATIENCE_MS) {
+    this.#patienceMs = patienceMs;
+    gateways.onGone((id) => {
+      for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
+    });
+  }
+
+  /**
+   * Runs a request here, or at its owner. Each attempt starts here and goes at most one gateway further, so gateways that disagree about
+   * the owner cannot pass a request in a circle.
+   *
+   * @param here throws `Elsewhere` if another gateway is the owner
+   * @param there throws `Elsewhere` or `Unreachable` only if the request may be repeated. `patienceMs` is the time left for a first answer
+   * @throws GatewayError OWNER_UNAVAILABLE, and the other errors of `here` and `there`
+   */
+  async follow<Result>(here: () => Promise<Result>, there: (owner: Peer, patienceMs: number) => Promise<Result>): Promise<Result> {
+    let deadline: number | undefined;
+    for (let pause = 0; ; pause = Math.min(Math.max(pause * 2, FIRST_PAUSE_MS), LONGEST_PAUSE_MS)) {
+      let owner: Peer;
+      try {
+        return await here();
+      } catch (error) {
+        if (!(error instanceof Elsewhere)) throw error;
+        owner = error.owner;
+      }
+      deadline ??= performance.now() + this.#patienceMs;
+      const left = deadline - performance.now();
+      if (left <= 0) throw ownerUnavailable();
+      try {
+        return await there(owner, left);
+      } catch (error) {
+        if (!(error instanceof Elsewhere || error instanceof Unreachable)) throw error;
+      }
+      await this.#pause(owner, Math.min(pause, deadline - performance.now()));
+    }
+  }
+
+  /** Calls a listener when a gateway is gone. Returns a function that cancels this. */
+  whenGone(gatewayId: string, listener: () => void): () => void {
+    const listeners = this.#listeners.get(gatewayId) ?? new Set();
+    this.#listeners.set(gatewayId, listeners.add(listener));
+    return () => {
+      if (listeners.delete(listener) && listeners.size === 0) this.#listeners.delete(gatewayId);
+    };
+  }
+
+  /** Runs a call with a signal that is aborted when a gateway is gone or the time is up. @throws Unreachable in these cases */
+  async whileAlive<Result>(peer: Peer, patienceMs: number, call: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+    const ended = new AbortController();
+    const end = () => ended.abort(new Unreachable(`The gateway ${peer.id} does not answer.`));
+    const timer = setTimeout(end, Math.max(patienceMs, 0));
+    const cancel = this.whenGone(peer.id, end);
+    try {
+      return await call(ended.signal);
+    } catch (error) {
+      throw ended.signal.aborted ? ended.signal.reason : error;
+    } finally {
+      clearTimeout(timer);
+      cancel();
+    }
+  }
+
+  #pause(owner: Peer, ms: number): Promise<unknown> {
+    return this.whileAlive(owner, ms, (signal) => new Promise((resolve) => signal.addEventListener("abort", resolve)));
+  }
+}

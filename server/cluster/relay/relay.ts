@@ -1,0 +1,93 @@
+import type { Socket } from "node:net";
+import type { OperationPipeline } from "../../api/operation-pipeline.ts";
+import type { Peer } from "../../foundation/gateways.ts";
+import { Lifecycle } from "../../pipeline/lifecycle.ts";
+import type { MessagePipelineOptions } from "../../pipeline/message-pipeline.ts";
+import type { ActivityFeed } from "../../sessions/activity/activity-feed.ts";
+import type { EventStreams } from "../../sessions/event-streams.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionList } from "../../sessions/session-list.ts";
+import type { Admission } from "../../websocket/admission.ts";
+import type { ClientConnection } from "../../websocket/client-connection.ts";
+import type { Heartbeat } from "../../websocket/heartbeat.ts";
+import type { Cluster } from "../cluster.ts";
+import { SESSION } from "../sessions/session-ownership.ts";
+import { ClusterSessions } from "./cluster-sessions.ts";
+import { LINK_PATH } from "./link-protocol.ts";
+import { LinkServer } from "./link-server.ts";
+import { MessageRelay } from "./message-relay.ts";
+import { OwnerSearch } from "./owner-search.ts";
+import type { Members } from "./relayed-caller.ts";
+import { REQUEST_PATH } from "./request-protocol.ts";
+import { RequestRelay } from "./request-relay.ts";
+import { RequestServer } from "./request-server.ts";
+
+/** The parts of the gateway that handle what clients send. */
+export interface RelayOptions {
+  readonly cluster: Cluster;
+  readonly messages: Omit<MessagePipelineOptions<ClientConnection>, "lifecycle">;
+  readonly operations: OperationPipeline;
+  readonly admission: Admission;
+  readonly heartbeat: Heartbeat;
+  readonly members: Members;
+  readonly streams: EventStreams;
+  readonly broadcaster: Broadcaster;
+  readonly directory: SessionDirectory;
+  readonly list: SessionList;
+  readonly activity: ActivityFeed;
+}
+
+/** Parameters: tenant, this gateway. */
+const OWNERS = `
+  SELECT id, address FROM gateways
+  WHERE NOT gone AND id <> $2 AND EXISTS (SELECT FROM claims WHERE tenant_id = $1 AND owner = id AND key LIKE '${SESSION}/%')`;
+
+/** Both ends of the relay on one gateway: it passes on what its clients send, and serves the clients of other gateways. */
+export class Relay {
+  readonly messages: MessageRelay;
+  readonly requests: RequestRelay;
+  readonly #options: RelayOptions;
+  readonly #lifecycle = new Lifecycle();
+  readonly #links: LinkServer;
+  readonly #sessions: ClusterSessions;
+
+  constructor(options: RelayOptions) {
+    const { cluster, messages, operations, admission, heartbeat, members, streams, broadcaster, directory, list, activity } = options;
+    const peers = { gateways: cluster, search: new OwnerSearch(cluster), headers: cluster.peerServer.headers };
+    const ownersOf = (tenantId: string) => cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
+    this.#options = options;
+    this.messages = new MessageRelay(peers);
+    this.requests = new RequestRelay({ peers, pipeline: operations, streams });
+    this.#links = new LinkServer({ peers, messages: { ...messages, lifecycle: this.#lifecycle }, admission, heartbeat, members });
+    this.#sessions = new ClusterSessions({ peers, ownersOf, directory, list, feed: activity, broadcaster });
+    activity.remote = this.#sessions;
+    list.remote = this.#sessions;
+  }
+
+  /** Serves other gateways from now on. */
+  open(): Promise<void> {
+    const { cluster, operations, members, messages } = this.#options;
+    const requests = new RequestServer({ gateways: cluster, pipeline: operations, lifecycle: this.#lifecycle, members, log: messages.log });
+    cluster.peerServer.relay(REQUEST_PATH, { request: (request, response) => void requests.serve(request, response) });
+    cluster.peerServer.relay(LINK_PATH, { upgrade: (request, socket, head) => this.#links.upgrade(request, socket as Socket, head) });
+    return this.#sessions.start();
+  }
+
+  /** Closes the relayed connections that have joined a session. Their clients resume at its next owner. */
+  evict(sessionId: string): void {
+    this.#links.closeSession(sessionId);
+  }
+
+  /** Declines new work, which waits for the next owner, and sends `server_shutdown` to the clients of other gateways. */
+  announceShutdown(reason: string): void {
+    this.#lifecycle.end();
+    this.#sessions.stop();
+    this.#links.announceShutdown(reason);
+  }
+
+  /** Closes every relayed connection. */
+  closeConnections(): Promise<void> {
+    return this.#links.closeAll();
+  }
+}

@@ -1,0 +1,128 @@
+import type { IncomingHttpHeaders } from "node:http";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { RouteRow } from "../../../generated/gateway/routes.ts";
+import type { Handled, HttpReply, HttpRequest, OperationPipeline } from "../../api/operation-pipeline.ts";
+import { type Peer, Unreachable } from "../../foundation/gateways.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Authenticated } from "../../people/access/open-access.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+import type { Membership } from "../../request/membership.ts";
+import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import { OwnerRequest } from "./owner-request.ts";
+import { outcomeUnknown } from "./owner-search.ts";
+import type { PeerAccess } from "./peer-access.ts";
+import { describeCaller } from "./relayed-caller.ts";
+import type { RequestHead } from "./request-protocol.ts";
+import { wholeEvents } from "./whole-events.ts";
+
+export interface RequestRelayOptions {
+  readonly peers: PeerAccess;
+  readonly pipeline: OperationPipeline;
+  readonly streams: Pick<EventStreams, "openFrom">;
+}
+
+/**
+ * The pipeline of REST requests in a cluster. It authenticates and limits a request here, and has it handled by the owner of its subject.
+ * This gateway writes the response, so it also ends it when the caller's access ends.
+ */
+export class RequestRelay {
+  readonly #options: RequestRelayOptions;
+
+  constructor(options: RequestRelayOptions) {
+    this.#options = options;
+  }
+
+  async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
+    // Probes and public pages must not wait for the database.
+    if (row.authenticated) await this.#options.peers.gateways.sync();
+    return this.#options.pipeline.authenticate(row, headers, address);
+  }
+
+  /** @throws GatewayError */
+  handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
+    const { peers, pipeline } = this.#options;
+    return peers.search.follow(
+      () => pipeline.handle(row, request, membership, log),
+      async (owner, patienceMs) => {
+        const reply = await this.#pass(row, request, headOf(row, request, membership), { owner, patienceMs, log });
+        return { reply, replied: () => undefined };
+      },
+    );
+  }
+
+  async #pass(row: RouteRow, request: HttpRequest, sent: RequestHead, { owner, patienceMs, log }: Attempt): Promise<HttpReply> {
+    const { closed, form } = request;
+    if (closed.aborted) throw new GatewayError("OWNER_UNAVAILABLE", "The request ended before it was passed on. Nothing was changed.");
+    const upload = row.takesFiles || row.takesBytes ? form : null;
+    if (upload !== null && "readableDidRead" in upload && upload.readableDidRead) {
+      throw new GatewayError("OWNER_UNAVAILABLE", "Another gateway became responsible during the upload. Send it again.");
+    }
+    const relayed = new OwnerRequest(owner, this.#options.peers, sent, upload, patienceMs);
+    const { head, rest } = await relayed.response().catch((error: unknown) => {
+      relayed.abort();
+      log().warn({ error, owner: owner.id }, "relaying a request failed");
+      if (relayed.hasBegun && (upload !== null || !isRepeatable(row, request))) throw outcomeUnknown();
+      throw new Unreachable(`The gateway ${owner.id} does not answer.`, { cause: error });
+    });
+    if (head.type === "reply" && head.body === undefined) {
+      if (closed.aborted) relayed.abort();
+      else closed.addEventListener("abort", () => relayed.abort(), { once: true });
+      const { status, headers } = head;
+      const chunks = whileAnswering(relayed, rest);
+      return { status, headers, stream: headers["content-type"]?.startsWith(SSE_TYPE) ? this.#events(chunks, request, log) : chunks };
+    }
+    void relayed.finish(rest);
+    if (head.type === "reply") return { status: head.status, headers: head.headers, body: head.body ?? "" };
+    if (head.type === "error") throw new GatewayError(head.code, head.message, head.data);
+    throw new Unreachable(`The gateway ${owner.id} has declined the request.`);
+  }
+
+  /** Serves the events of the owner as a stream of this gateway, which ends between two events whichever gateway ends it. */
+  #events(chunks: AsyncIterable<Buffer>, { closed, end }: HttpRequest, log: () => Logger): AsyncGenerator<string> {
+    return this.#options.streams.openFrom({ closed, end, log }, (stream) => {
+      const pump = async () => {
+        try {
+          for await (const events of wholeEvents(chunks)) {
+            stream.push(events);
+            await stream.drained();
+          }
+        } catch (error) {
+          if (!closed.aborted) log().warn({ error }, "relayed event stream broke");
+        }
+        await stream.end();
+      };
+      return { join: () => void pump(), start: async () => undefined, leave: () => undefined };
+    });
+  }
+}
+
+interface Attempt {
+  readonly owner: Peer;
+  readonly patienceMs: number;
+  readonly log: () => Logger;
+}
+
+function headOf(
+  { operation }: RouteRow,
+  { form: _form, closed: _closed, end: _end, ...request }: HttpRequest,
+  caller: Membership | null,
+): RequestHead {
+  const { authorization: _token, cookie: _cookie, ...headers } = request.headers;
+  return { operation, caller: caller === null ? null : describeCaller(caller), request: { ...request, headers } };
+}
+
+/** Whether a request has the same effect if it is handled twice. */
+function isRepeatable(row: RouteRow, { headers }: HttpRequest): boolean {
+  return row.method === "GET" || row.method === "HEAD" || (row.idempotent && headers["idempotency-key"] !== undefined);
+}
+
+/** Yields the chunks of a stream, and fails if the owner falls silent. Time in which the client does not read is not counted. */
+async function* whileAnswering(relayed: OwnerRequest, chunks: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
+  relayed.expectData(LIMITS.silenceTimeout);
+  for await (const chunk of chunks) {
+    relayed.expectData(null);
+    yield chunk;
+    relayed.expectData(LIMITS.silenceTimeout);
+  }
+  relayed.expectData(null);
+}

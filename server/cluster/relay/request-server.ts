@@ -1,0 +1,114 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { pipeline as pipe } from "node:stream/promises";
+import { ROUTES } from "../../../generated/gateway/routes.ts";
+import type { ByteStream } from "../../../generated/runtime/operation-types.ts";
+import { OpenResponse } from "../../api/open-response.ts";
+import type { HttpReply, OperationPipeline } from "../../api/operation-pipeline.ts";
+import { Elsewhere, type Gateways } from "../../foundation/gateways.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Lifecycle } from "../../pipeline/lifecycle.ts";
+import { toGatewayError } from "../../request/report-error.ts";
+import { type Members, restoreCaller } from "./relayed-caller.ts";
+import { encodeHead, PROGRESS_MS, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
+
+export interface RequestServerOptions {
+  readonly gateways: Pick<Gateways, "sync">;
+  readonly pipeline: Pick<OperationPipeline, "handle">;
+  /** The lifecycle of the peer port. */
+  readonly lifecycle: Lifecycle;
+  readonly members: Members;
+  readonly log: Logger;
+}
+
+/** An answer for the gateway of the client. */
+interface Answer {
+  readonly head: ResponseHead;
+  readonly stream?: ByteStream;
+}
+
+const ROWS = new Map(ROUTES.map((row) => [row.operation, row]));
+const DECLINED: Answer = { head: { type: "declined" } };
+
+/** Handles the REST requests that other gateways pass on. */
+export class RequestServer {
+  readonly #options: RequestServerOptions;
+
+  constructor(options: RequestServerOptions) {
+    this.#options = options;
+  }
+
+  /** Handles a request that the peer port has authenticated. Never rejects. */
+  async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const open = new OpenResponse(response);
+    const progress = setInterval(() => response.writeProcessing(), PROGRESS_MS);
+    try {
+      const { head, rest } = await readHead<RequestHead>(request);
+      const answer = await this.#answer(head, whenAsked(rest, response), open);
+      clearInterval(progress);
+      if (answer.stream === undefined) {
+        response.end(encodeHead(answer.head));
+        return;
+      }
+      response.write(encodeHead(answer.head));
+      await pipe(answer.stream, response);
+    } catch (error) {
+      clearInterval(progress);
+      if (!isDisconnect(error)) this.#options.log.error({ error }, "relayed request failed");
+      response.destroy();
+    }
+  }
+
+  async #answer({ operation, caller, request }: RequestHead, body: AsyncGenerator<Buffer>, open: OpenResponse): Promise<Answer> {
+    const { gateways, pipeline, lifecycle, members } = this.#options;
+    const { requestId, address, method } = request;
+    const log = () => this.#options.log.child({ requestId, operation, address, tenantId: caller?.tenantId, userId: caller?.userId });
+    const row = ROWS.get(operation);
+    // A gateway of the version before may not know the endpoint.
+    if (row === undefined) return DECLINED;
+    await gateways.sync();
+    if (!row.takesFiles && !row.takesBytes) await body.next();
+    if (lifecycle.isEnding) return DECLINED;
+    try {
+      const membership = caller === null ? null : await restoreCaller(caller, members);
+      const input = { ...request, form: body, closed: open.closed, end: () => open.end(), isRelayed: true };
+      const { reply, replied } = await pipeline.handle(row, input, membership, log);
+      replied();
+      return await answerOf(reply, method);
+    } catch (error) {
+      if (error instanceof Elsewhere) return DECLINED;
+      if (isDisconnect(error) && open.closed.aborted) throw error;
+      const { code, message, data } = toGatewayError(error, log);
+      return { head: { type: "error", code, message, data } };
+    }
+  }
+}
+
+/** Yields the rest of a request, and asks for it at the first read. */
+async function* whenAsked(rest: AsyncGenerator<Buffer>, response: ServerResponse): AsyncGenerator<Buffer> {
+  response.writeContinue();
+  yield* rest;
+}
+
+/** Reads the first chunk of a stream ahead, so that a stream that fails at once is answered with its error. */
+async function answerOf(reply: HttpReply, method: string): Promise<Answer> {
+  const head = { type: "reply", status: reply.status, headers: reply.headers } as const;
+  if (reply.stream === undefined) return { head: { ...head, body: reply.body } };
+  if (method === "HEAD") return { head };
+  const chunks = reply.stream[Symbol.asyncIterator]();
+  let first: IteratorResult<Uint8Array | string> | null = await chunks.next();
+  const resumed: AsyncIterator<Uint8Array | string> = {
+    next: async () => {
+      const ahead = first;
+      first = null;
+      return ahead ?? chunks.next();
+    },
+    return: async () => (await chunks.return?.()) ?? { done: true, value: undefined },
+  };
+  return { head, stream: { [Symbol.asyncIterator]: () => resumed } };
+}
+
+/** Whether an error says that the other gateway has closed the connection, as it does when its client has left. */
+function isDisconnect(error: unknown): boolean {
+  const { code } = error as NodeJS.ErrnoException;
+  return code === "ECONNRESET" || code === "ERR_STREAM_PREMATURE_CLOSE" || code === "ERR_STREAM_UNABLE_TO_PIPE";
+}

@@ -1,0 +1,29 @@
+import type { Storage } from "../storage/storage.ts";
+import { type SessionDirectory, sessionNotFound } from "./session-directory.ts";
+import { fromRow, type SessionRecord, type SessionRow } from "./session-record.ts";
+
+/** Finds the records of sessions without loading the sessions, and so without owning them in a cluster. */
+export class SessionRecords {
+  readonly #storage: Pick<Storage, "query">;
+  readonly #sessions: Pick<SessionDirectory, "openTenant" | "loaded">;
+
+  constructor(storage: Pick<Storage, "query">, sessions: Pick<SessionDirectory, "openTenant" | "loaded">) {
+    this.#storage = storage;
+    this.#sessions = sessions;
+  }
+
+  /**
+   * Returns the record of a session. Its status and counters may be out of date.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant
+   */
+  async find(tenantId: string, sessionId: string): Promise<{ readonly record: SessionRecord }> {
+    await this.#sessions.openTenant(tenantId);
+    // A failure to load it is reported to the caller who needs the session itself.
+    const loaded = await this.#sessions.loaded(tenantId, sessionId)?.catch(() => undefined);
+    if (loaded !== undefined) return loaded;
+    const [row] = await this.#storage.query<SessionRow>({ kind: "registry", tenantId }, "SELECT * FROM sessions WHERE id = ?", [sessionId]);
+    if (row === undefined) throw sessionNotFound(sessionId);
+    return { record: fromRow(row) };
+  }
+}
