@@ -8,14 +8,16 @@ export interface BalancerOptions {
   readonly targets?: readonly string[];
   /** Interval at which `/ready` of each gateway is probed, in ms. */
   readonly probeMs?: number;
+  /** Whether to connect from the loopback address of the client, so that gateways see it. Linux only. */
+  readonly keepsAddress?: boolean;
 }
 
 /** A load balancer for trials and tests. */
 export interface Balancer {
   readonly url: string;
   add(target: string): void;
-  /** Sends no further connections to a gateway. Open ones stay. */
-  remove(target: string): void;
+  /** Sends no further connections to a gateway. Open ones stay; resolves when they have closed. */
+  remove(target: string): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -27,10 +29,12 @@ const ANSWER_MS = 3000;
  * Passes each TCP connection to the next gateway that is ready, and to another one if that refuses it. If none is ready, it tries the
  * others, so that clients get the error of a gateway.
  */
-export async function startBalancer({ port, targets = [], probeMs = PROBE_MS }: BalancerOptions): Promise<Balancer> {
+export async function startBalancer({ port, targets = [], probeMs = PROBE_MS, keepsAddress = false }: BalancerOptions): Promise<Balancer> {
   const isReady = new Map(targets.map((target) => [target, true]));
   const probing = new Set<string>();
   const sockets = new Set<Socket>();
+  /** Target of each open connection to a gateway. */
+  const targetOf = new WeakMap<Socket, string>();
   let turn = 0;
 
   const track = (socket: Socket) => {
@@ -50,7 +54,9 @@ export async function startBalancer({ port, targets = [], probeMs = PROBE_MS }: 
   const pass = async (client: Socket) => {
     for (const target of candidates()) {
       const { hostname: host, port: targetPort } = new URL(target);
-      const gateway = track(connect({ host, port: Number(targetPort), noDelay: true, allowHalfOpen: true }));
+      const from = keepsAddress && client.remoteAddress !== undefined ? { localAddress: client.remoteAddress } : {};
+      const gateway = track(connect({ host, port: Number(targetPort), noDelay: true, allowHalfOpen: true, ...from }));
+      targetOf.set(gateway, target);
       try {
         await once(gateway, "connect");
       } catch {
@@ -78,7 +84,11 @@ export async function startBalancer({ port, targets = [], probeMs = PROBE_MS }: 
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     add: (target) => void isReady.set(target, true),
-    remove: (target) => void isReady.delete(target),
+    async remove(target) {
+      isReady.delete(target);
+      const open = [...sockets].filter((socket) => targetOf.get(socket) === target);
+      await Promise.all(open.map((socket) => new Promise((resolve) => socket.once("close", resolve))));
+    },
     async close() {
       clearInterval(probes);
       const closed = once(server.close(), "close");

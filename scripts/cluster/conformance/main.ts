@@ -1,0 +1,58 @@
+import { appendFile, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { lineOf, summaryOf } from "../../../conformance/runner/report-text.ts";
+import { readSpec } from "../../../conformance/spec/spec.ts";
+import { TemporaryFolder } from "../../../conformance/target/temporary-folder.ts";
+import { Postgres } from "../postgres.ts";
+import { runOnCluster } from "./run-on-cluster.ts";
+
+const USAGE = `Runs the conformance suite with each connection to another of three gateways, then again while they are replaced one by one.
+
+npm run conformance:cluster -- [--only PATTERN]... [--steady | --replaced]
+
+  --only PATTERN  selects checks, as for npm run conformance
+  --steady        runs only the first pass
+  --replaced      runs only the second pass
+`;
+
+const flag = { type: "boolean", default: false } as const;
+const { values } = parseArgs({
+  options: { only: { type: "string", multiple: true, default: [] }, steady: flag, replaced: flag, help: flag },
+});
+const print = (text: string) => void process.stdout.write(`${text}\n`);
+
+if (values.help) {
+  print(USAGE);
+} else {
+  // Exit through `process.exit`, so that its handlers end the servers.
+  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
+  const [spec, postgres, folder] = await Promise.all([readSpec(), Postgres.start({ isDurable: false }), TemporaryFolder.make("cluster")]);
+  const pass = async (title: string, replacements?: string) => {
+    print(`\n${title}\n`);
+    const results = await runOnCluster({
+      spec,
+      postgresUrl: postgres.url(),
+      only: values.only,
+      ...(replacements === undefined ? {} : { replacements }),
+      onResult: (result) => print(lineOf(spec, result)),
+      onRepeat: ({ check }) => print(`↻ ${check.id} was disconnected by a replacement, and runs again`),
+    });
+    print(results.length === 0 ? "No check matches --only." : summaryOf(spec, results));
+    if (results.length === 0 || results.some(({ isFailure }) => isFailure)) process.exitCode = 1;
+  };
+  try {
+    if (values.steady || !values.replaced) await pass("Three gateways");
+    if (values.replaced || !values.steady) {
+      const replacements = join(folder.path, "replacements");
+      await appendFile(replacements, "");
+      await pass("Three gateways that are replaced one by one", replacements);
+      const codes = (await readFile(replacements, "utf8")).split("\n").filter(Boolean);
+      const failed = codes.filter((code) => code !== "0").length;
+      print(`${codes.length} gateways replaced, ${failed} of them exited with an error`);
+      if (failed > 0) process.exitCode = 1;
+    }
+  } finally {
+    await Promise.all([postgres.stop(), folder.remove()]);
+  }
+}

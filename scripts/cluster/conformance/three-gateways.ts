@@ -1,0 +1,113 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { createHash, randomUUID } from "node:crypto";
+import { appendFile } from "node:fs/promises";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { setTimeout as delay } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { DECLARE_GONE } from "../../../server/cluster/membership/statements.ts";
+import { startBalancer } from "../balancer.ts";
+import { queryOnce } from "../postgres.ts";
+
+/*
+ * Three gateways behind a balancer, which the conformance suite starts like one server. It takes PORT and DATA_DIR, and has one database
+ * for each DATA_DIR. The suite signals the process group, so a kill or a shutdown hits all three.
+ *
+ * --postgres URL   the server on which the database is created
+ * --replace FILE   replaces the gateways one by one, and appends the exit code of each replaced one to the file
+ */
+
+const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
+const GATEWAYS = 3;
+/** Time between the start of a gateway and the next replacement, in ms. */
+const REPLACE_MS = 4000;
+/** Maximum number of gateways that wait for their last connections. */
+const RETIRING = 4;
+
+interface Gateway {
+  readonly url: string;
+  readonly child: ChildProcess;
+  readonly exited: Promise<number>;
+}
+
+const { values: options } = parseArgs({ options: { postgres: { type: "string", default: "" }, replace: { type: "string" } } });
+const { DATA_DIR: folder = "", PORT: port = "0" } = process.env;
+const exits: Promise<number>[] = [];
+let isEnding = false;
+
+process.stdin.once("end", () => process.exit(1)).resume();
+process.on("SIGTERM", async () => {
+  isEnding = true;
+  process.exit(Math.max(...(await Promise.all(exits))));
+});
+
+const databaseUrl = await openDatabase();
+// The first gateway creates the shared secrets.
+const serving = [await startGateway()];
+serving.push(...(await Promise.all(Array.from({ length: GATEWAYS - 1 }, startGateway))));
+const balancer = await startBalancer({
+  port: Number(port),
+  targets: serving.map(({ url }) => url),
+  keepsAddress: process.platform === "linux",
+});
+process.stdout.write(`Three gateways at ${balancer.url}\n`);
+if (options.replace !== undefined) await replaceForEver(options.replace);
+
+async function openDatabase(): Promise<string> {
+  const name = `conformance_${createHash("sha256").update(folder).digest("hex").slice(0, 16)}`;
+  const url = new URL(name, options.postgres).href;
+  if ((await queryOnce(options.postgres, "SELECT FROM pg_database WHERE datname = $1", [name])).length === 0) {
+    await queryOnce(options.postgres, `CREATE DATABASE ${name}`);
+  } else {
+    // The suite has killed them. Waiting for a takeover would need a TAKEOVER_TIME that a busy machine exceeds.
+    for (const { id } of await queryOnce<{ id: string }>(url, "SELECT id FROM gateways WHERE NOT gone")) {
+      await queryOnce(url, DECLARE_GONE, [id, null, id]);
+    }
+  }
+  return url;
+}
+
+async function startGateway(): Promise<Gateway> {
+  const cluster = {
+    DATABASE_URL: databaseUrl,
+    FILES_DIR: join(folder, "files"),
+    PEER_KEY: "conformance-".repeat(3),
+    TAKEOVER_TIME: "600000",
+  };
+  const env = { ...process.env, ...cluster, DRAIN_DELAY: "0", PORT: "0", DATA_DIR: join(folder, randomUUID()) };
+  const child = spawn(process.execPath, [GATEWAY], { env, stdio: ["pipe", "pipe", "inherit"] });
+  const exited = new Promise<number>((resolve) => child.once("exit", (code) => resolve(code ?? 1)));
+  exits.push(exited);
+  const url = await new Promise<string>((resolve, reject) => {
+    void exited.then((code) => reject(new Error(`A gateway exited with the code ${code}.`)));
+    createInterface({ input: child.stdout }).on("line", (line) => {
+      const address = /http:\/\/127\.0\.0\.1:\d+/.exec(line)?.[0];
+      // The suite takes the first address on standard output for that of the server.
+      if (line.startsWith("{")) process.stderr.write(`${line}\n`);
+      else if (address !== undefined) resolve(address);
+    });
+  });
+  // It answers only once it serves.
+  await fetch(`${url}/ready`).then((response) => response.arrayBuffer());
+  return { url, child, exited };
+}
+
+/** Replaces the oldest gateway again and again, as a rolling upgrade does: the balancer lets its connections end, then it drains. */
+async function replaceForEver(report: string): Promise<void> {
+  const retiring = new Set<Promise<unknown>>();
+  for (await delay(REPLACE_MS); !isEnding; await delay(REPLACE_MS)) {
+    if (retiring.size >= RETIRING) continue;
+    const next = await startGateway().catch((error: unknown) => (isEnding ? null : Promise.reject(error)));
+    if (next === null) return;
+    balancer.add(next.url);
+    serving.push(next);
+    const { url, child, exited } = serving.shift() as Gateway;
+    const retired = balancer
+      .remove(url)
+      .then(() => child.kill("SIGQUIT"))
+      .then(async () => appendFile(report, `${await exited}\n`))
+      .finally(() => retiring.delete(retired));
+    retiring.add(retired);
+  }
+}
