@@ -15,7 +15,7 @@ export interface DatabaseStoreOptions {
   readonly database: Pick<Database, "once">;
   readonly gateways: Pick<Gateways, "publish" | "subscribe">;
   readonly log: Logger;
-  /** Those of Concordance by default. */
+  /** Defaults to the bounds of Concordance. */
   readonly bounds?: HistoryBounds;
   /** Returns the time limit of a call, in ms. `configTimeout` by default. */
   readonly timeoutMs?: () => number;
