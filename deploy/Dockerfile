@@ -5,8 +5,10 @@ WORKDIR /source
 COPY . .
 # Also compiles the gateway and the console to dist/.
 RUN npm ci
-# Keep only the packages that the gateway runs with, in the versions of the lock file.
-RUN npm ci --omit=dev --workspaces=false --ignore-scripts \
+# Keep only the packages that the gateway runs with, in the versions of the lock file. Of the optional ones, it needs the vector search.
+RUN mv node_modules/sqlite-vec-linux-* . \
+  && npm ci --omit=dev --omit=optional --workspaces=false --ignore-scripts \
+  && mv sqlite-vec-linux-* node_modules \
   && find node_modules -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' \) -delete
 
 FROM node:24-bookworm-slim

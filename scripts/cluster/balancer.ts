@@ -6,8 +6,8 @@ export interface BalancerOptions {
   readonly port: number;
   /** URLs of the gateways. They count as ready until a probe fails. */
   readonly targets?: readonly string[];
-  /** Interval at which `/ready` of each gateway is probed, in ms. */
-  readonly probeMs?: number;
+  /** Interval at which `/ready` of each gateway is probed, in ms; null for targets that are no gateways. */
+  readonly probeMs?: number | null;
   /** Whether to connect from the loopback address of the client, so that gateways see it. Linux only. */
   readonly keepsAddress?: boolean;
 }
@@ -78,9 +78,10 @@ export async function startBalancer({ port, targets = [], probeMs = PROBE_MS, ke
 
   const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => void pass(track(client)));
   await once(server.listen(port, "127.0.0.1"), "listening");
-  const probes = setInterval(() => {
+  const probeAll = () => {
     for (const target of isReady.keys()) void probe(target);
-  }, probeMs).unref();
+  };
+  const probes = probeMs === null ? undefined : setInterval(probeAll, probeMs).unref();
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     add: (target) => void isReady.set(target, true),

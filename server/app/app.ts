@@ -12,6 +12,7 @@ import { createOperations } from "./handlers.ts";
 import { createServices } from "./services.ts";
 import { createSessionParts } from "./session-parts.ts";
 import { createTenants } from "./tenants.ts";
+import type { Transports } from "./transports.ts";
 
 /** Dependencies supplied by the caller of `startApp`. */
 export interface AppOptions extends Omit<CoreOptions, "metrics" | "now"> {
@@ -54,7 +55,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const parts = createSessionParts(core);
   const services = createServices(core, parts);
   const tenants = createTenants(core, parts, services);
-  const gateways = createGatewayParts(core, parts, services, listener.address.port);
+  const gateways = await createGatewayParts(core, parts, services, { port: listener.address.port, doors: (): Transports => transports });
   const transports = await createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
   await parts.uploads.removeIncoming();
   await parts.hosts.reconnect();

@@ -192,7 +192,7 @@ export function createOperations(
       dependencies: () => [
         ...dependencies(core, hosts, () => storage.check(eventLog.stalled), services),
         ...(core.config.bucket === null ? [] : [{ name: "object store", required: false, check: () => uploads.objects.check() }]),
-        ...(gateways.drain.hasBegun ? [{ name: "admission", required: true, check: () => gateways.drain.check() }] : []),
+        ...gateways.dependencies(),
       ],
       metrics: () => metrics.text(),
       log,

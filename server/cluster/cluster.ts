@@ -183,10 +183,30 @@ export class Cluster implements Gateways {
     this.#finishers.push(finish);
   }
 
-  /** Adopts nothing more, and waits for the functions of `onDrain`. */
+  /** Whether this gateway has left the cluster, or was fenced. */
+  get hasLeft(): boolean {
+    return this.#isClosed;
+  }
+
+  /** The other gateways that are not being drained, in random order. */
+  successors(): Peer[] {
+    const serving = this.membership.members.filter(({ id, draining }) => id !== this.id && !draining);
+    const first = Math.floor(Math.random() * serving.length);
+    return [...serving.slice(first), ...serving.slice(0, first)].map(({ id, address }) => ({ id, address }));
+  }
+
+  /** Adopts nothing more, and shows the drain to operators and to the other gateways. */
+  async announceDrain(): Promise<void> {
+    this.adoption.stop();
+    await this.database.query("UPDATE gateways SET draining = true WHERE id = $1", [this.id]);
+    await this.membership.refresh();
+  }
+
+  /** Leaves further claims to the successors, and waits for the functions of `onDrain`. */
   async beginDrain(): Promise<void> {
     this.#isDraining = true;
     this.adoption.stop();
+    this.claims.successor = () => this.successors()[0];
     await Promise.all(this.#finishers.map((finish) => finish()));
   }
 
@@ -196,6 +216,11 @@ export class Cluster implements Gateways {
 
   call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result> {
     return this.#calls.call(peer, name, request, signal);
+  }
+
+  /** Like `call`, with a time limit in ms after which it throws `Unreachable`. */
+  callWithin<Result>(peer: Peer, name: string, request: unknown, withinMs: number): Promise<Result> {
+    return this.#calls.callWithin(peer, name, request, withinMs);
   }
 
   /** Removes the registry of a tenant and its local files on all gateways. Its later transactions fail. */

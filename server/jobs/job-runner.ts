@@ -69,7 +69,7 @@ export class JobRunner {
     this.#id = gateways.isCluster ? gateways.id : randomUUID();
     this.#shared = gateways.isCluster ? new SharedJobs({ ...options, gateways }) : null;
     gateways.onGone(() => void this.openAll([...this.#tenants.keys()].filter((tenantId) => this.#isActive(tenantId))));
-    gateways.onDrain(() => this.#drain());
+    gateways.onDrain(() => this.drain());
     this.#forget = options.storage.onChange((change) => this.#onChange(change));
   }
 
@@ -119,7 +119,7 @@ export class JobRunner {
   }
 
   /** Takes no more jobs. Those that wait for agents, which can take hours, are left to other gateways at once; the rest run to their end. */
-  async #drain(): Promise<void> {
+  async drain(): Promise<void> {
     this.#takesJobs = false;
     const reason = new LaterError(this.#options.now(), MOVED);
     for (const { running } of this.#tenants.values()) {

@@ -139,6 +139,17 @@ export class Metrics {
     collectDefaultMetrics({ register: this.#registry });
   }
 
+  /** Adds a gauge whose value is read when the metrics are. */
+  addGauge(name: string, help: string, read: () => number): void {
+    const gauge: Gauge = new Gauge({ name, help, registers: this.#registers, collect: () => gauge.set(read()) });
+  }
+
+  /** Adds a counter, and returns the function that increases it. */
+  addCounter(name: string, help: string): () => void {
+    const counter = new Counter({ name, help, registers: this.#registers });
+    return () => counter.inc();
+  }
+
   /** Returns all metrics in the Prometheus text format. */
   text(): Promise<string> {
     this.#refresh();

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
 import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { DurableEvent, PendingRequest } from "../../generated/gateway/types.ts";
 import type { EventLog } from "../../log/event-log.ts";
@@ -37,6 +38,8 @@ import type { ReadTurn } from "./state/open-turn.ts";
 
 /** Number of sessions kept in memory. Beyond it, idle sessions are dropped. */
 const MAX_CACHED_SESSIONS = 10_000;
+/** Interval of checks whether a session that is handed over has committed everything, in ms. */
+const SETTLE_MS = 10;
 const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: false };
 
 export interface SessionDirectoryOptions {
@@ -70,6 +73,8 @@ export class SessionDirectory {
   readonly #keepers: ((sessionId: string) => boolean)[] = [];
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
+  /** In a cluster: sessions that are being handed over. */
+  readonly #leaving = new Map<string, Promise<unknown>>();
   #isDraining = false;
   /** In a cluster: sessions that the registry may have, but that are not complete. */
   readonly #creating = new Map<string, Promise<unknown>>();
@@ -275,6 +280,23 @@ export class SessionDirectory {
     void this.#release(tenantId, sessionId);
   }
 
+  /** Ends the agent of a drained session in which no turn runs, and leaves the session to other gateways. Requests for it wait meanwhile. */
+  handOver(session: SessionRuntime): Promise<void> {
+    const { tenantId, id } = session.log;
+    const key = keyOf(tenantId, id);
+    const leave = async () => {
+      await this.#creating.get(key)?.catch(() => undefined);
+      await session.close(session.state.closing ?? "shutdown");
+      // A request that found the session earlier may still write.
+      while (!session.isSettled) await delay(SETTLE_MS, undefined, { ref: false });
+      await this.#options.log.flush();
+      await this.#release(tenantId, id);
+    };
+    const leaving = leave().finally(() => this.#leaving.delete(key));
+    this.#leaving.set(key, leaving);
+    return leaving;
+  }
+
   /** Leaves the sessions without activity and subscribers to other gateways. @param restMs time since they were last found */
   async releaseResting(restMs: number): Promise<void> {
     const releasing: Promise<void>[] = [];
@@ -368,14 +390,15 @@ export class SessionDirectory {
 
   #load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     const key = keyOf(tenantId, sessionId);
+    const leaving = this.#isDraining ? this.#leaving.get(key) : undefined;
     const known = this.#sessions.get(key);
-    if (known !== undefined) {
+    if (known !== undefined && leaving === undefined) {
       if (this.#options.owners !== undefined) this.#usedAt.set(key, performance.now());
       return known;
     }
     const again = () => this.#load(tenantId, sessionId);
-    const creating = this.#creating.get(key);
-    if (creating !== undefined) return creating.then(again, again);
+    const changing = leaving ?? this.#creating.get(key);
+    if (changing !== undefined) return changing.then(again, again);
     const loading = this.#hydrate(tenantId, sessionId);
     this.#cache(tenantId, sessionId, loading);
     loading.catch(() => this.forget(tenantId, sessionId));

@@ -190,8 +190,12 @@ export class SessionRuntime {
 
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
-    const { active, queue } = this.#state;
-    const idle = isDown(this.#state) && active === null && queue.length === 0;
+    return this.#state.queue.length === 0 && this.isSettled;
+  }
+
+  /** Whether nothing runs, and everything is committed, including the queued turns. */
+  get isSettled(): boolean {
+    const idle = isDown(this.#state) && this.#state.active === null;
     return idle && this.#change === null && this.#intake.recording === 0 && this.log.committedSeq === this.log.lastSeq;
   }
 

@@ -7,7 +7,8 @@ const TENANT_OPTION = { type: "string", value: "TENANT", about: "the tenant (def
 /** Options of commands that work on the gateway's data folder. */
 const HOST_OPTIONS = { ...JSON_OPTION, ...DATA_DIR_OPTION, ...HELP_OPTION } as const satisfies Options;
 
-const ON_HOST = "Run it on the gateway's host, as the gateway's user; the gateway may be running or not.";
+const ON_HOST =
+  "Run it on the gateway's host, as the gateway's user; the gateway may be running or not. With DATABASE_URL, a running gateway does the work.";
 
 /** Commands for those who run the gateway, and for other programs. */
 export const OPERATIONS_COMMANDS: readonly Command[] = [
@@ -22,7 +23,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     name: "restart",
     about: "start the gateway again, while running turns go on",
     example: "diminuendo restart --data-dir /var/lib/diminuendo",
-    details: `${ON_HOST} The gateway starts with the installed version, which may be a newer one.`,
+    details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one.`,
     options: HOST_OPTIONS,
   },
   {
@@ -93,6 +94,14 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     details: ON_HOST,
     arguments: [{ name: "DOMAIN" }],
     options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
+  },
+  {
+    name: "operator restored",
+    about: "prepare the database of a cluster after it was restored from a backup",
+    example: "diminuendo operator restored",
+    details:
+      "Run it with DATABASE_URL and FILES_DIR of the gateways, while none is running. All sessions and rooms get a new epoch, so that no client resumes at a position that the backup does not have.",
+    options: { ...JSON_OPTION, ...HELP_OPTION },
   },
   { name: "acp", about: "connect an editor to the gateway's agents", example: "diminuendo acp --agent claude", options: ACP_OPTIONS },
   {

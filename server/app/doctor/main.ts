@@ -27,6 +27,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     return [runtime, ...error.problems.map((message): Finding => ({ check: "environment", status: "failed", message }))];
   }
   const environment: Finding = { check: "environment", status: "ok", message: "The environment variables are valid." };
+  const { cluster } = config;
   const results = await Promise.all([
     checkPort(config),
     checkIssuers(config),
@@ -34,6 +35,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkRooms(config.roomsFile),
     checkStore(config),
     checkDisk(config.dataDir),
+    cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster)),
   ]);
   return [runtime, environment, ...results.flat()];
 }

@@ -14,6 +14,6 @@ export const grant: OperatorCommand = async (host, { argument: amount, tenantId:
       `${JSON.stringify(amount)} is not an amount of credits. An example is 250 or 0.5, with at most 6 decimal places.`,
     );
   }
-  host.changeRegistry(tenantId, grantCredits({ amount, note: "", userId: null }, BY_HOST, Date.now()));
+  await host.changeRegistry(tenantId, grantCredits({ amount, note: "", userId: null }, BY_HOST, Date.now()));
   return { text: "", notice: `Granted ${amount} credits to the tenant ${tenantId}.`, json: { tenantId, amount } };
 };

@@ -35,7 +35,7 @@ export interface Host {
    *
    * @throws CommandFailure if nobody has used the tenant with this version of the gateway
    */
-  changeRegistry(tenantId: string, statements: readonly Statement[]): void;
+  changeRegistry(tenantId: string, statements: readonly Statement[]): Promise<void>;
   close(): void;
 }
 
@@ -46,14 +46,19 @@ export function openHost(dataDir: string): Host {
   return {
     platform: new HostDatabase(database),
     accounts: async () => openAccounts(layout),
-    tenant: (tenantId) => checkedTenant(layout, tenantId ?? FIRST_TENANT),
-    changeRegistry: (tenantId, statements) => changeRegistry(layout, tenantId, statements),
+    tenant: (tenantId) => checkedTenant(layout, tenantId),
+    changeRegistry: async (tenantId, statements) => changeRegistry(layout, tenantId, statements),
     close: () => database.close(),
   };
 }
 
 function openPlatform(layout: Layout): OpenDatabase {
   if (!existsSync(layout.platform)) {
+    if (existsSync(join(layout.root, "gateway-id"))) {
+      throw new CommandFailure(
+        `${layout.root} belongs to a gateway of a cluster. Set DATABASE_URL, FILES_DIR and PEER_KEY as it has them.`,
+      );
+    }
     throw new CommandFailure(
       `There is no data of a gateway in ${layout.root}, or this user may not read it. Name the gateway's folder with --data-dir or DATA_DIR, and start the gateway at least once.`,
     );
@@ -89,7 +94,9 @@ function openAccounts({ root }: Layout): Accounts {
   return new SqliteAccounts(new Database(path, { fileMustExist: true }));
 }
 
-function checkedTenant({ tenants }: Layout, tenantId: string): string {
+/** See `Host.tenant`. */
+export function checkedTenant({ tenants }: Layout, named: string | null): string {
+  const tenantId = named ?? FIRST_TENANT;
   const known = existsSync(tenants) ? readdirSync(tenants).sort() : [];
   // A new gateway has no tenant yet.
   if (known.includes(tenantId) || (known.length === 0 && tenantId === FIRST_TENANT)) return tenantId;

@@ -1,24 +1,9 @@
 import { parseArgs } from "node:util";
 import { EXIT_FAILURE } from "../bootstrap.ts";
-import { explain } from "./command-failure.ts";
-import { grant } from "./credit-commands.ts";
-import { confirmDomain, listDomains, removeDomain } from "./domain-commands.ts";
+import { CommandFailure, explain } from "./command-failure.ts";
+import { COMMANDS } from "./commands.ts";
 import { openHost } from "./host.ts";
-import type { OperatorCommand } from "./operator-command.ts";
-import { invite, journal, listAll, recover, remove } from "./operator-commands.ts";
-
-/** Commands by the words after `diminuendo operator`. */
-const COMMANDS: Readonly<Record<string, OperatorCommand>> = {
-  invite,
-  recover,
-  list: listAll,
-  remove,
-  journal,
-  grant,
-  "domains list": listDomains,
-  "domains confirm": confirmDomain,
-  "domains remove": removeDomain,
-};
+import type { OperatorRequest, Outcome } from "./operator-command.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const { values, positionals } = parseArgs({
@@ -26,12 +11,9 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const words = positionals[0] === "domains" ? 2 : 1;
-const command = COMMANDS[positionals.slice(0, words).join(" ")] as OperatorCommand;
-const argument = positionals[words] ?? "";
+const request = { name: positionals.slice(0, words).join(" "), argument: positionals[words] ?? "", tenantId: values.tenant ?? null };
 try {
-  const host = openHost(process.env["DATA_DIR"] || "./data");
-  const { text, notice, json } = await command(host, { argument, tenantId: values.tenant ?? null });
-  host.close();
+  const { text, notice, json } = await run(request);
   if (values.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
   else {
     if (notice !== "") process.stderr.write(`${notice}\n`);
@@ -40,4 +22,15 @@ try {
 } catch (error) {
   process.stderr.write(`${explain(error)}\n`);
   process.exitCode = EXIT_FAILURE;
+}
+
+async function run(request: OperatorRequest): Promise<Outcome> {
+  if (process.env["DATABASE_URL"]) return (await import("./in-cluster.ts")).runInCluster(process.env, request);
+  const command = COMMANDS.get(request.name);
+  if (command === undefined)
+    throw new CommandFailure("This command is for a cluster. Set DATABASE_URL and FILES_DIR as its gateways have them.");
+  const host = openHost(process.env["DATA_DIR"] || "./data");
+  const outcome = await command(host, request);
+  host.close();
+  return outcome;
 }

@@ -6,6 +6,15 @@ export interface OperatorArguments {
   readonly tenantId: string | null;
 }
 
+/** A command with its arguments. */
+export interface OperatorRequest extends OperatorArguments {
+  /** The words after `diminuendo operator`. */
+  readonly name: string;
+}
+
+/** Answer of a gateway that has run a command. A failure is the message for the operator. */
+export type OperatorAnswer = { readonly outcome: Outcome } | { readonly failure: string };
+
 /** Result of a command. */
 export interface Outcome {
   /** Printed to standard output. */

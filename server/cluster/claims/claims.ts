@@ -1,5 +1,5 @@
 import { StorageError } from "../../../log/storage-error.ts";
-import { type Claim, Elsewhere } from "../../foundation/gateways.ts";
+import { type Claim, Elsewhere, type Peer } from "../../foundation/gateways.ts";
 import { SerialQueue } from "../../foundation/serial-queue.ts";
 import type { Database, Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
@@ -40,6 +40,8 @@ export interface ClaimRow {
 
 /** The things that this gateway owns. */
 export class Claims {
+  /** Returns the gateway that is to claim in place of this one, which is being drained; undefined if there is none. */
+  successor: () => Peer | undefined = () => undefined;
   readonly #id: string;
   readonly #database: Database;
   readonly #fence: Fence;
@@ -74,9 +76,11 @@ export class Claims {
     return (await this.#database.query<{ key: string }>(sql, [keys])).map(({ key }) => key);
   }
 
-  /** See `Gateways.claim`. */
-  claim({ key, tenantId }: Claim): Promise<void> {
+  /** See `Gateways.claim`. @param despiteDrain whether to claim it even while there is a `successor` */
+  claim({ key, tenantId }: Claim, despiteDrain = key.startsWith(`${LOCK}/`)): Promise<void> {
     return this.#queue.run(key, async () => {
+      const successor = despiteDrain || this.#owned.has(key) ? undefined : this.successor();
+      if (successor !== undefined) throw new Elsewhere(key, successor);
       while (!this.#owned.has(key)) {
         const serial = ++this.#serial;
         const [row] = await this.#database.query<ClaimRow>(CLAIM, [this.#id, key, tenantId, serial]);

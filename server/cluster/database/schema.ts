@@ -17,7 +17,8 @@ const MIGRATIONS: readonly string[] = [
 
 /** Key of the advisory lock that gateways take while they migrate. */
 const MIGRATION_LOCK = 0x64696d69;
-const OLDEST_SERVER = 150_000;
+/** The oldest version of PostgreSQL that is supported, as `server_version_num`. */
+export const OLDEST_SERVER = 150_000;
 
 /**
  * Creates the tables, or applies the missing migrations.

@@ -59,6 +59,11 @@ export class Membership {
     return this.#members;
   }
 
+  /** Time at which the last stored beat was sent, on the clock of `performance.now()`. */
+  get confirmedAt(): number {
+    return this.#confirmedAt;
+  }
+
   /** Time until which the agents of this gateway may work, on the clock of `performance.now()`. */
   get worksUntil(): number {
     return worksUntil(this.#confirmedAt, this.#options.takeoverMs);

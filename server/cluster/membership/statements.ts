@@ -18,8 +18,8 @@ export const BEAT: Prepared = {
  * null.
  */
 export const DECLARE_GONE = `
-  WITH silent AS (DELETE FROM beats WHERE gateway = $1 AND count = coalesce($2, count) RETURNING gateway)
-  UPDATE gateways SET gone = true, gone_at = now(), gone_by = $3 FROM silent WHERE id = gateway RETURNING id`;
+  WITH silent AS (DELETE FROM beats WHERE gateway = $1 AND count = coalesce($2, count) RETURNING gateway, at)
+  UPDATE gateways SET gone = true, gone_at = now(), gone_by = $3, last_beat_at = at FROM silent WHERE id = gateway RETURNING id`;
 
 /** Ends the statements of a gateway that hangs in the middle of one, and so blocks its fence. Parameter: name of its connections. */
 export const DISCONNECT = `

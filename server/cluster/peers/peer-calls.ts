@@ -10,7 +10,7 @@ import { CALLS, type PeerServer } from "./peer-server.ts";
 
 export interface PeerCallsOptions {
   readonly id: string;
-  readonly server: PeerServer;
+  readonly server: Pick<PeerServer, "calls" | "headers">;
   readonly sync: () => Promise<void>;
   readonly log: Logger;
 }
@@ -62,6 +62,14 @@ export class PeerCalls {
     if ("elsewhere" in outcome) throw new Elsewhere(outcome.elsewhere.key, outcome.elsewhere.owner);
     if ("error" in outcome) throw new GatewayError(outcome.error.code, outcome.error.message, outcome.error.data);
     return outcome.result as Result;
+  }
+
+  /** Like `call`, with a time limit in ms after which it throws `Unreachable`. */
+  callWithin<Result>(peer: Peer, name: string, request: unknown, withinMs: number): Promise<Result> {
+    const late = AbortSignal.timeout(withinMs);
+    return this.call<Result>(peer, name, request, late).catch((error: unknown) => {
+      throw error === late.reason ? new Unreachable(`The gateway ${peer.id} did not answer within ${withinMs} ms.`) : error;
+    });
   }
 
   /** Rejects the calls that wait for a gateway. */

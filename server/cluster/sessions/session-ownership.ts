@@ -29,7 +29,8 @@ export class SessionOwnership implements SessionOwners {
   }
 
   async create(tenantId: string, sessionId: string, register: () => Promise<unknown>): Promise<void> {
-    await this.#claims.claim({ key: sessionKey(sessionId), tenantId });
+    // Also during a drain: only the owner of a session can fork it.
+    await this.#claims.claim({ key: sessionKey(sessionId), tenantId }, true);
     try {
       await register();
       await this.#storage.logs.open(sessionId, tenantId, { isSession: true, isNew: true });

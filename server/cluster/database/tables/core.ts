@@ -3,6 +3,8 @@ export const CORE_TABLES = `
   -- One row for each process that has joined.
   CREATE TABLE gateways (
     id uuid PRIMARY KEY,
+    -- Host name and public port, for operators. Null until it serves.
+    name text,
     -- URL of its peer port.
     address text NOT NULL,
     version text NOT NULL,
@@ -13,6 +15,8 @@ export const CORE_TABLES = `
     -- The fence: every statement that writes for a gateway locks its row, and does nothing once this is set.
     gone boolean NOT NULL DEFAULT false,
     gone_at timestamptz,
+    -- Set when it is gone.
+    last_beat_at timestamptz,
     -- The gateway that has declared it gone; null if it has left by itself.
     gone_by uuid
   );
@@ -48,6 +52,7 @@ export const CORE_TABLES = `
     from_gateway uuid NOT NULL,
     to_gateway uuid NOT NULL
   );
+  CREATE INDEX takeovers_by_gateway ON takeovers (from_gateway, key COLLATE "C");
 
   -- Sections of the logs of sessions and rooms, as in the journal. A number that is taken means that two gateways write.
   CREATE TABLE log (

@@ -1,0 +1,130 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { createWriteStream } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { hostname, tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import { type Balancer, startBalancer } from "./balancer.ts";
+import { Postgres } from "./postgres.ts";
+
+const GATEWAY = fileURLToPath(new URL("../../server/serve.js", import.meta.url));
+const LISTENS = /listens on (http:\/\/\S+)/;
+
+/** A gateway that is running. */
+export interface LocalGateway {
+  readonly number: number;
+  /** Its name in the console. */
+  readonly name: string;
+  readonly pid: number;
+  /** Resolves when the process has ended. */
+  readonly ended: Promise<unknown>;
+}
+
+export interface LocalClusterOptions {
+  /** Port of the load balancer. Gateways take the ports after it, or any if it is 0. */
+  readonly port: number;
+  /** Receives what happens, as sentences. */
+  readonly report: (text: string) => void;
+}
+
+/** Gateways, PostgreSQL with a synchronous standby, and proxies before both, as processes on loopback with temporary data. */
+export class LocalCluster {
+  /** Folder with the shared files, and with the data folder and the log of each gateway. */
+  folder = "";
+  readonly #options: LocalClusterOptions;
+  readonly #gateways = new Map<number, LocalGateway>();
+  readonly #children = new Map<number, ChildProcess>();
+  /** The primary, then its standby. */
+  readonly #servers: Postgres[] = [];
+  readonly #peerKey = randomBytes(24).toString("hex");
+  #balancer: Balancer | undefined;
+  #databaseProxy: Balancer | undefined;
+
+  constructor(options: LocalClusterOptions) {
+    this.#options = options;
+    process.once("exit", () => {
+      for (const child of this.#children.values()) child.kill();
+    });
+  }
+
+  get url(): string {
+    return this.#balancer?.url ?? "";
+  }
+
+  get gateways(): LocalGateway[] {
+    return [...this.#gateways.values()].sort((one, other) => one.number - other.number);
+  }
+
+  /** The variables that all gateways have. */
+  get env(): Record<string, string> {
+    const { host } = new URL(this.#databaseProxy?.url ?? "");
+    return { DATABASE_URL: `postgres://diminuendo@${host}/diminuendo`, FILES_DIR: join(this.folder, "files"), PEER_KEY: this.#peerKey };
+  }
+
+  /** Starts everything but the gateways. Call `stop` even if it fails. */
+  async open(): Promise<void> {
+    this.#balancer = await startBalancer({ port: this.#options.port });
+    this.folder = await mkdtemp(join(tmpdir(), "diminuendo-cluster-"));
+    const primary = await Postgres.start();
+    this.#servers.push(primary);
+    await primary.query("CREATE DATABASE diminuendo STRATEGY FILE_COPY");
+    this.#servers.push(await primary.startStandby());
+    this.#databaseProxy = await startBalancer({ port: 0, targets: [primary.url()], probeMs: null });
+  }
+
+  /** Starts a gateway with the lowest free number. @throws Error if it exits before it serves */
+  async startGateway(): Promise<LocalGateway> {
+    const { port, report } = this.#options;
+    let number = 1;
+    while (this.#children.has(number)) number++;
+    const own = { PORT: String(port === 0 ? 0 : port + number), DATA_DIR: join(this.folder, `gateway-${number}`) };
+    const env = { ...process.env, ...this.env, ...own, HOST: "127.0.0.1", PEER_HOST: "", PEER_PORT: "", PEER_URL: "" };
+    // In a process group of its own, so that Ctrl-C is handled here first.
+    const child = spawn(process.execPath, [GATEWAY], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
+    this.#children.set(number, child);
+    const ended = once(child, "exit").finally(() => this.#children.delete(number));
+    child.stdout.pipe(createWriteStream(`${own.DATA_DIR}.log`, { flags: "a" }));
+    const url = await new Promise<string>((resolve, reject) => {
+      let lastLine = "";
+      const lines = createInterface({ input: child.stdout });
+      lines.once("close", () => reject(new Error(`Gateway ${number} did not start. ${lastLine}`)));
+      lines.on("line", (line) => {
+        lastLine = line;
+        const address = LISTENS.exec(line)?.[1];
+        if (address !== undefined) resolve(address);
+        // For example the link for the first operator.
+        else if (!line.startsWith("{")) report(line);
+      });
+    });
+    const gateway = { number, name: `${hostname()}:${new URL(url).port}`, pid: child.pid ?? 0, ended };
+    this.#gateways.set(number, gateway);
+    this.#balancer?.add(url);
+    void ended.then(([code, signal]) => {
+      this.#gateways.delete(number);
+      void this.#balancer?.remove(url);
+      report(`Gateway ${number} ${signal === null ? `has exited with ${code}` : `was ended by ${signal}`}.`);
+    });
+    return gateway;
+  }
+
+  /** Crashes the primary, promotes the standby, and gives it a new standby before gateways reach it. */
+  async failOver(): Promise<void> {
+    const [primary, standby] = this.#servers as [Postgres, Postgres];
+    void this.#databaseProxy?.remove(primary.url());
+    await primary.stop();
+    this.#servers.shift();
+    await standby.promote();
+    this.#servers.push(await standby.startStandby());
+    this.#databaseProxy?.add(standby.url());
+  }
+
+  /** Ends all processes, and removes the data. */
+  async stop(): Promise<void> {
+    await Promise.all([...this.#children.values()].map((child) => (child.kill() ? once(child, "exit") : undefined)));
+    await Promise.all([this.#balancer?.close(), this.#databaseProxy?.close(), ...this.#servers.map((server) => server.stop())]);
+    if (this.folder !== "") await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}

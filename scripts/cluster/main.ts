@@ -1,0 +1,102 @@
+import { createInterface } from "node:readline";
+import { parseArgs } from "node:util";
+import { LocalCluster, type LocalGateway } from "./local-cluster.ts";
+
+/* `npm run cluster`: three gateways on PostgreSQL, to try them and to practise docs/cluster-runbook.md. */
+
+const USAGE = "Usage: npm run cluster -- [--gateways 3] [--port 8080]";
+const COMMANDS = `Type a command and Enter:
+  kill 2      kill gateway 2, as kill -9 does
+  drain 2     let its running turns end, then shut it down
+  stop 2      shut it down, as SIGTERM does
+  start       start another gateway
+  failover    crash the primary of PostgreSQL, and promote its standby
+  list        print the gateways
+  env         print the variables for diminuendo operator, doctor and pg_dump
+Ctrl-C stops everything, and removes the data.`;
+const SIGNALS = new Map<string, NodeJS.Signals>([
+  ["kill", "SIGKILL"],
+  ["drain", "SIGQUIT"],
+  ["stop", "SIGTERM"],
+]);
+const MOST_GATEWAYS = 20;
+const EXIT_USAGE = 2;
+
+const print = (text: string) => void process.stdout.write(`${text}\n`);
+const describe = ({ number, name, pid }: LocalGateway) => `  gateway ${number}   ${name}   process ${pid}`;
+
+const { port, count } = readArguments();
+const cluster = new LocalCluster({ port, report: print });
+let isEnding = false;
+/** Commands run one after the other, and the end after them, so that nothing starts later. */
+let work = start().catch((error: NodeJS.ErrnoException) => {
+  const isTaken = error.code === "EADDRINUSE";
+  process.stderr.write(`${isTaken ? `Port ${port} is in use. Choose another one: npm run cluster -- --port 9000` : error.message}\n`);
+  end(1);
+});
+// npm passes Ctrl-C on, so it can arrive twice.
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => end(0));
+// The terminal may be gone before the processes are.
+process.stdout.on("error", () => end(0));
+createInterface({ input: process.stdin }).on("line", (line) => {
+  work = work.then(() => (isEnding ? undefined : run(line))).catch((error: Error) => print(error.message));
+});
+
+function readArguments(): { port: number; count: number } {
+  try {
+    const options = {
+      gateways: { type: "string", default: "3" },
+      port: { type: "string", default: process.env["PORT"] || "8080" },
+    } as const;
+    const { values } = parseArgs({ options });
+    const within = (text: string, least: number, most: number, option: string) => {
+      if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+      throw new Error(`${option} must be a number from ${least} to ${most}.`);
+    };
+    return { port: within(values.port, 0, 65_000, "--port"), count: within(values.gateways, 1, MOST_GATEWAYS, "--gateways") };
+  } catch (error) {
+    process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
+    process.exit(EXIT_USAGE);
+  }
+}
+
+async function start(): Promise<void> {
+  print(`Starting PostgreSQL with a standby, and ${count} ${count === 1 ? "gateway" : "gateways"} ...`);
+  await cluster.open();
+  const starts = await Promise.allSettled(Array.from({ length: isEnding ? 0 : count }, () => cluster.startGateway()));
+  for (const result of starts) if (result.status === "rejected") throw result.reason;
+  if (isEnding) return;
+  print(`
+${cluster.gateways.map(describe).join("\n")}
+
+Console    ${cluster.url}
+Gateways   ${cluster.url}/settings/gateways
+Logs       ${cluster.folder}
+
+Start a turn in the console, and see on the page Gateways which one runs it. Then kill that one, here or with kill -9.
+
+${COMMANDS}`);
+}
+
+async function run(line: string): Promise<void> {
+  const [command = "", argument = ""] = line.trim().toLowerCase().split(/\s+/);
+  const signal = SIGNALS.get(command);
+  if (signal !== undefined) {
+    const gateway = cluster.gateways.find(({ number, name }) => String(number) === argument || name.toLowerCase() === argument);
+    if (gateway === undefined) print(`Name a running gateway by its number:\n${cluster.gateways.map(describe).join("\n")}`);
+    else process.kill(gateway.pid, signal);
+  } else if (command === "start") print(describe(await cluster.startGateway()));
+  else if (command === "list") print(cluster.gateways.map(describe).join("\n") || "No gateway is running.");
+  else if (command === "env") for (const [name, value] of Object.entries(cluster.env)) print(`export ${name}='${value}'`);
+  else if (command === "failover") {
+    await cluster.failOver();
+    print("The standby is the primary now, and has a new standby.");
+  } else if (command !== "") print(COMMANDS);
+}
+
+function end(code: number): void {
+  if (isEnding) return;
+  isEnding = true;
+  print("Stopping ...");
+  void work.then(() => cluster.stop()).then(() => process.exit(code));
+}

@@ -1,0 +1,50 @@
+import { access } from "node:fs/promises";
+import { join } from "node:path";
+import type { Metrics } from "../../observability/metrics.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+import type { Cluster } from "../cluster.ts";
+import { Coalesced } from "../coalesced.ts";
+import { CLUSTER_FILE } from "../files-folder.ts";
+
+/** Age of the last stored beat from which on PostgreSQL is asked again, in ms. */
+const BEAT_MS = 2000;
+
+/** Checks what a gateway of a cluster depends on, and reports it as metrics. */
+export class ClusterHealth {
+  readonly #cluster: Cluster;
+  /** One look at a time, because each takes a thread for as long as the file system hangs. */
+  readonly #looks: Coalesced;
+
+  constructor(cluster: Cluster, metrics: Metrics) {
+    this.#cluster = cluster;
+    this.#looks = new Coalesced(() => access(join(cluster.config.filesDir, CLUSTER_FILE)));
+    const gauge = (name: string, help: string, read: () => number) => metrics.addGauge(`diminuendo_cluster_${name}`, help, read);
+    gauge("gateways", "Gateways that are not known to be gone, including this one.", () => cluster.membership.members.length);
+    gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.keys.length);
+    gauge("beat_age_seconds", "Time since this gateway sent its last beat that PostgreSQL has stored.", () => this.#beatAge / 1000);
+    gauge("change_position", "Number of the last shared change that this gateway has applied.", () => cluster.changes.position);
+    cluster.onGone(metrics.addCounter("diminuendo_cluster_ended_gateways_total", "Other gateways that were lost or shut down."));
+  }
+
+  /**
+   * Checks that PostgreSQL commits. A beat proves it, whereas a query also succeeds while a synchronous standby is missing.
+   *
+   * @throws GatewayError
+   */
+  async checkDatabase(): Promise<void> {
+    if (this.#beatAge < BEAT_MS) return;
+    await this.#cluster.membership.refresh();
+    if (this.#beatAge >= BEAT_MS) throw new GatewayError("INTERNAL", "PostgreSQL does not answer, or does not commit.");
+  }
+
+  /** @throws GatewayError */
+  async checkFiles(): Promise<void> {
+    await this.#looks.run().catch((error: NodeJS.ErrnoException) => {
+      throw new GatewayError("INTERNAL", `FILES_DIR cannot be read (${error.code}). Check that it is mounted.`);
+    });
+  }
+
+  get #beatAge(): number {
+    return performance.now() - this.#cluster.membership.confirmedAt;
+  }
+}
