@@ -19,7 +19,13 @@ test("without DATABASE_URL the other variables of a cluster do not count", () =>
 
 test("the peer port listens where the gateway does, and line ends are removed", () => {
   const { cluster } = readConfig({ ...CLUSTER, FILES_DIR: "/files\r", PEER_URL: "http://10.0.0.7:8081/" });
-  expect(cluster).toMatchObject({ filesDir: "/files", peerHost: "127.0.0.1", peerPort: 0, peerUrl: "http://10.0.0.7:8081", takeoverMs: 6000 });
+  expect(cluster).toMatchObject({
+    filesDir: "/files",
+    peerHost: "127.0.0.1",
+    peerPort: 0,
+    peerUrl: "http://10.0.0.7:8081",
+    takeoverMs: 6000,
+  });
 });
 
 test.each([

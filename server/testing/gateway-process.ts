@@ -92,12 +92,19 @@ export class GatewayProcess {
 
   /** Sends a signal, and waits until the process has ended. Returns its exit code, or the signal that ended it. */
   async end(signal: NodeJS.Signals): Promise<number | string> {
+    if (!this.hasEnded) this.#child?.kill(signal);
+    return this.ended();
+  }
+
+  /** Waits until the process has ended. Returns its exit code, or the signal that ended it. */
+  async ended(): Promise<number | string> {
     const child = this.#child;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return child?.exitCode ?? child?.signalCode ?? 0;
-    const ended = once(child, "exit");
-    child.kill(signal);
-    const [code, by] = (await ended) as [number | null, string | null];
-    return code ?? by ?? 0;
+    if (child !== undefined && !this.hasEnded) await once(child, "exit");
+    return child?.exitCode ?? child?.signalCode ?? 0;
+  }
+
+  get hasEnded(): boolean {
+    return this.#child === undefined || this.#child.exitCode !== null || this.#child.signalCode !== null;
   }
 
   /** Ends the process at once. */

@@ -1,3 +1,4 @@
+import { echoTurns, PER_CONNECTION } from "../echo-turns.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
@@ -8,8 +9,6 @@ import { type Figure, percentile, report } from "../result.ts";
  */
 
 const SAMPLES = 1000;
-/** Requests per connection, below the rate limit. */
-const PER_CONNECTION = 25;
 /** Number of sessions with a turn before their list is requested. More than there can be open databases. */
 const BUSY_SESSIONS = 600;
 const BUSY_PER_CONNECTION = 15;
@@ -21,7 +20,7 @@ await inTemporaryFolder(async (folder) => {
   await connects(port, SAMPLES / 4);
   const connected = await connects(port, SAMPLES);
   const created = await creations(port);
-  const turns = await echoTurns(port);
+  const turns = await echoTurns(port, SAMPLES);
   const lists = await listsAfterTurns(port);
   await gateway.end();
   report({
@@ -66,22 +65,6 @@ async function creations(port: number): Promise<number[]> {
     for (let count = 0; count < PER_CONNECTION; count++) {
       const start = performance.now();
       await client.createSession("echo");
-      samples.push(performance.now() - start);
-    }
-    client.close();
-  }
-  return samples;
-}
-
-async function echoTurns(port: number): Promise<number[]> {
-  const samples: number[] = [];
-  while (samples.length < SAMPLES) {
-    const client = await GatewayClient.connect(port);
-    const sessionId = await client.createSession("echo");
-    await client.request({ type: "join_session", sessionId });
-    for (let count = 0; count < PER_CONNECTION; count++) {
-      const start = performance.now();
-      await client.runTurn(sessionId, "The quick brown fox jumps over the lazy dog.");
       samples.push(performance.now() - start);
     }
     client.close();

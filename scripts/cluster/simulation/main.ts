@@ -17,7 +17,11 @@ const { values } = parseArgs({
 });
 const first = Number(values.seed ?? 1);
 const count = Number(values.seeds ?? (values.seed === undefined ? 1000 : 1));
-if (!Number.isSafeInteger(first) || !(Number.isSafeInteger(count) && count > 0) || (values.flaw !== undefined && !Object.hasOwn(FLAWS, values.flaw))) {
+if (
+  !Number.isSafeInteger(first) ||
+  !(Number.isSafeInteger(count) && count > 0) ||
+  (values.flaw !== undefined && !Object.hasOwn(FLAWS, values.flaw))
+) {
   console.error(`--seed and --seeds take a whole number, --flaw one of: ${Object.keys(FLAWS).join(", ")}.`);
   process.exitCode = EXIT_USAGE;
 } else if (values.scale) printScale();
@@ -40,7 +44,9 @@ function runSeeds(flaw: Flaw | null): void {
 
 function printScale(): void {
   const percent = (share: number) => `${Math.round(share * 100)} %`;
-  console.log("| gateways | PostgreSQL: events | changes | beats | each gateway: applying changes | a commit, p50 | gateways with held agents |");
+  console.log(
+    "| gateways | PostgreSQL: events | changes | beats | each gateway: applying changes | a commit, p50 | gateways with held agents |",
+  );
   console.log(`|${" ---: |".repeat(7)}`);
   for (const size of SIZES) {
     const { database, applying, commitMs, disturbed } = simulateScale(size);

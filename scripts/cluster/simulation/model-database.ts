@@ -44,7 +44,8 @@ export class ModelDatabase {
 
   release(id: string, key: string, serial: number): void {
     const known = this.claims.get(key);
-    if (this.beats.has(id) && known?.owner === id && (known.serial === serial || this.#flaw === "release without serial")) this.claims.delete(key);
+    if (this.beats.has(id) && known?.owner === id && (known.serial === serial || this.#flaw === "release without serial"))
+      this.claims.delete(key);
   }
 
   /** Returns the keys of the claims of gateways that are gone. */

@@ -6,16 +6,16 @@ import { SimulatedGateway, type World } from "./simulated-gateway.ts";
 /** Processor time in ms, as `npm run bench -- cluster-costs` measures it. */
 const COSTS = {
   /** In PostgreSQL: a beat, and each gateway that it returns. */
-  beat: 0.2,
-  beatRow: 0.001,
+  beat: 0.31,
+  beatRow: 0.0011,
   /** In PostgreSQL: a commit of events, and each session in it. */
-  tick: 0.3,
-  tickRow: 0.02,
+  tick: 0.52,
+  tickRow: 0.008,
   /** In PostgreSQL: a read of the log of changes, and each row that it returns. */
-  read: 0.1,
-  readRow: 0.01,
+  read: 0.07,
+  readRow: 0.004,
   /** In each gateway: applying a row of the log of changes. */
-  apply: 0.15,
+  apply: 0.1,
 };
 
 /** Work of each gateway: as many agents as fit into 32 GB, of which a tenth write at any time. */
@@ -95,6 +95,10 @@ class Scale implements World {
     this.#execute("beats", COSTS.beat + COSTS.beatRow * this.database.beats.size, () => answer(statement()));
   }
 
+  accusationDelay(): number {
+    return 0;
+  }
+
   acknowledged(): void {}
 
   violated(message: string): void {
@@ -129,6 +133,9 @@ class Scale implements World {
   #read(position: number): void {
     const rows = this.#changes - position;
     if (rows === 0) this.#waiting.push(() => this.#read(position));
-    else this.#execute("changes", COSTS.read + COSTS.readRow * rows, () => this.timeline.after(rows * COSTS.apply, () => this.#read(position + rows)));
+    else
+      this.#execute("changes", COSTS.read + COSTS.readRow * rows, () =>
+        this.timeline.after(rows * COSTS.apply, () => this.#read(position + rows)),
+      );
   }
 }

@@ -1,5 +1,13 @@
 import type { Timeline } from "../../../concordance/simulation/timeline.ts";
-import { answered, answerTime, beatInterval, startWatch, type Watch, worksUntil } from "../../../server/cluster/membership/watch.ts";
+import {
+  answered,
+  answerTime,
+  type Beat,
+  beatInterval,
+  startWatch,
+  type Watch,
+  worksUntil,
+} from "../../../server/cluster/membership/watch.ts";
 import type { Flaw } from "./flaws.ts";
 import type { ModelDatabase } from "./model-database.ts";
 
@@ -11,6 +19,8 @@ export interface World {
   readonly flaw: Flaw | null;
   /** Carries a statement to the database, and its answer back. Either may be late, or lost. */
   send<T>(from: SimulatedGateway, statement: () => T, answer: (result: T) => void): void;
+  /** Returns the time between the decision to accuse a gateway and the statement, in ms. */
+  accusationDelay(): number;
   acknowledged(sessionId: string, number: number, text: string): void;
   violated(message: string): void;
 }
@@ -41,6 +51,7 @@ export class SimulatedGateway {
   #watch: Watch;
   #confirmedAt = Number.NEGATIVE_INFINITY;
   #serial = 0;
+  #isAccusing = false;
 
   constructor(id: string, world: World, rate = 1) {
     this.id = id;
@@ -116,7 +127,12 @@ export class SimulatedGateway {
 
   #persist<T>(statement: (attempt: number) => T, onAnswer: (result: T, attempt: number) => void, attempt = 0): void {
     const again = () => this.#after(RETRY_MS, () => this.#persist(statement, onAnswer, attempt + 1));
-    this.#once(() => statement(attempt), ANSWER_MS, (result) => onAnswer(result, attempt), again);
+    this.#once(
+      () => statement(attempt),
+      ANSWER_MS,
+      (result) => onAnswer(result, attempt),
+      again,
+    );
   }
 
   #beat(): void {
@@ -130,11 +146,25 @@ export class SimulatedGateway {
       const known = flaw === "no steadiness" ? { ...this.#watch, answeredAt: receivedAt } : this.#watch;
       const { watch, accused, gone } = answered(known, { sentAt, receivedAt, beats });
       this.#watch = watch;
-      for (const { id, count } of accused.slice(0, 1)) this.#world.send(this, () => database.declareGone(id, count), () => undefined);
-      if (gone.length > 0) this.#persist(() => database.orphans(), (orphans) => orphans.map((sessionId) => this.#claim(sessionId)));
+      if (accused[0] !== undefined) this.#accuse(accused[0]);
+      if (gone.length > 0)
+        this.#persist(
+          () => database.orphans(),
+          (orphans) => orphans.map((sessionId) => this.#claim(sessionId)),
+        );
       next();
     };
     this.#once(() => database.beat(this.id), answerTime(takeoverMs), onAnswer, next);
+  }
+
+  /** One accusation runs at a time. */
+  #accuse({ id, count }: Beat): void {
+    if (this.#isAccusing) return;
+    this.#isAccusing = true;
+    const end = () => {
+      this.#isAccusing = false;
+    };
+    this.#after(this.#world.accusationDelay(), () => this.#once(() => this.#world.database.declareGone(id, count), ANSWER_MS, end, end));
   }
 
   #claim(sessionId: string): void {

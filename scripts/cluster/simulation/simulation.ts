@@ -15,6 +15,8 @@ export interface RunResult {
 interface LinkFault {
   readonly of: "requests" | "answers";
   readonly loses: boolean;
+  /** Until this time, answers are only slow. */
+  readonly from: number;
   readonly until: number;
 }
 
@@ -42,6 +44,8 @@ class Simulation implements World {
   /** Share of the messages that are late by seconds. */
   readonly #lateness: number;
   readonly #links = new Map<SimulatedGateway, LinkFault>();
+  /** Time until which a gateway gets no clients, so that only its beats tell it that it is gone. */
+  readonly #avoidedUntil = new Map<SimulatedGateway, number>();
   readonly #acknowledged: { sessionId: string; number: number; text: string }[] = [];
   #gateways: SimulatedGateway[] = [];
   #started = 0;
@@ -53,7 +57,7 @@ class Simulation implements World {
     this.flaw = flaw;
     this.database = new ModelDatabase(flaw);
     this.#hasOnlyOutages = this.#random.chance(0.15);
-    this.#lateness = this.#hasOnlyOutages ? 0 : this.#random.pick([0.01, 0.05, 0.2]);
+    this.#lateness = this.#hasOnlyOutages ? 0 : this.#random.pick([0, 0.01, 0.1]);
   }
 
   run(): RunResult {
@@ -62,7 +66,7 @@ class Simulation implements World {
     while (timeline.now < FAULTS_MS + QUIET_MS && this.#violation === null) {
       this.#replaceEnded();
       if (timeline.now < FAULTS_MS && random.chance(0.02)) this.#fault();
-      for (const gateway of this.#gateways) gateway.use(random.pick(SESSIONS));
+      for (const gateway of this.#gateways) if (timeline.now >= (this.#avoidedUntil.get(gateway) ?? 0)) gateway.use(random.pick(SESSIONS));
       if (timeline.now < FAULTS_MS && random.chance(0.15)) random.pick(this.#gateways).release(random.pick(SESSIONS));
       timeline.runUntil(timeline.now + STEP_MS);
       this.#checkAgents();
@@ -79,6 +83,10 @@ class Simulation implements World {
     });
   }
 
+  accusationDelay(): number {
+    return this.#random.between(0, this.#random.chance(0.6) ? 3000 : 10);
+  }
+
   acknowledged(sessionId: string, number: number, text: string): void {
     this.#acknowledged.push({ sessionId, number, text });
   }
@@ -90,11 +98,14 @@ class Simulation implements World {
   #carry(gateway: SimulatedGateway, of: LinkFault["of"], arrive: () => void): void {
     const { timeline } = this;
     const link = this.#links.get(gateway);
-    const isHit = link?.of === of && timeline.now < link.until;
+    const isSlow = link !== undefined && timeline.now < link.from;
+    const isHit = !isSlow && link?.of === of && timeline.now < link.until;
     if (isHit && link.loses) return;
+    const slowMs = isSlow && of === "answers" ? this.#random.between(1700, 2300) : 0;
+    const waitMs = isHit ? link.until - timeline.now : slowMs;
     // Each connection is on its own, so a statement can overtake an earlier one.
     const isLate = timeline.now < FAULTS_MS && this.#random.chance(this.#lateness);
-    timeline.after((isHit ? link.until - timeline.now : 0) + this.#random.between(0.1, isLate ? 4000 : 20), arrive);
+    timeline.after(waitMs + this.#random.between(0.1, isLate ? 4000 : 20), arrive);
   }
 
   #fault(): void {
@@ -104,9 +115,12 @@ class Simulation implements World {
     // Most faults end around the takeover time, where the races are.
     const ms = random.chance(0.7) ? random.between(5000, 8000) : random.between(100, 12_000);
     const kind = this.#hasOnlyOutages ? "outage" : random.pick(["kill", "freeze", "freeze", "link", "link", "link", "outage"]);
+    if (random.chance(0.7)) this.#avoidedUntil.set(gateway, timeline.now + ms + 4000);
     if (kind === "kill") gateway.hasEnded = true;
-    else if (kind === "link") this.#links.set(gateway, { of: random.pick(["requests", "answers"]), loses: random.chance(0.5), until: timeline.now + ms });
-    else if (kind === "freeze") {
+    else if (kind === "link") {
+      const from = timeline.now + random.pick([0, 2000]);
+      this.#links.set(gateway, { of: random.pick(["requests", "answers"]), loses: random.chance(0.5), from, until: from + ms });
+    } else if (kind === "freeze") {
       gateway.freeze();
       timeline.after(ms, () => gateway.wake());
     } else if (timeline.now > this.#downUntil + 2 * TAKEOVER_MS) this.#downUntil = timeline.now + ms;
@@ -115,7 +129,8 @@ class Simulation implements World {
   /** A supervisor starts a new gateway for each that has ended. Clocks differ by up to 15 percent. */
   #replaceEnded(): void {
     this.#gateways = this.#gateways.filter(({ hasEnded }) => !hasEnded);
-    while (this.#gateways.length < GATEWAYS) this.#gateways.push(new SimulatedGateway(`g${++this.#started}`, this, this.#random.between(0.85, 1.15)));
+    while (this.#gateways.length < GATEWAYS)
+      this.#gateways.push(new SimulatedGateway(`g${++this.#started}`, this, this.#random.pick([0.85, 1.15])));
   }
 
   #working(sessionId: string): SimulatedGateway[] {

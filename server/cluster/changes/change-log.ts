@@ -42,7 +42,7 @@ const APPEND: Prepared = {
 const FILL = `
   WITH ${WRITER} INSERT INTO changes (number) SELECT generate_series($2::bigint, $3) FROM writer ON CONFLICT DO NOTHING`;
 /** Begins with the last row that was applied, to notice a database that has lost it. Returns no row if the gateway is gone. */
-const READ: Prepared = {
+export const READ_CHANGES: Prepared = {
   name: "read changes",
   text: `
     SELECT number, gateway, serial, body FROM gateways LEFT JOIN LATERAL (
@@ -196,7 +196,7 @@ export class ChangeLog {
     /** The last row that was committed at the first read. Later ones need not be waited for. */
     let target = Number.POSITIVE_INFINITY;
     while (this.#position < target) {
-      const page = await database.persist((query) => query<Row>(READ, [id, this.#position]), SYNC_MS);
+      const page = await database.persist((query) => query<Row>(READ_CHANGES, [id, this.#position]), SYNC_MS);
       const rows = this.#newRows(page);
       if (page.length < PAGE_ROWS) target = Math.min(target, rows.at(-1)?.number ?? this.#position);
       const gap = rows.findIndex(({ number }, index) => number !== this.#position + index + 1);

@@ -14,6 +14,8 @@ export interface CuttingProxy {
   swallowAnswers(): Promise<void>;
   /** Ends the fault. Resets the connections that have lost an answer. */
   restore(): void;
+  /** Sends new connections to another port, as the proxy of a database does after a failover. */
+  follow(port: number): void;
   close(): Promise<void>;
 }
 
@@ -80,6 +82,9 @@ export async function startCuttingProxy(targetUrl: string): Promise<CuttingProxy
       swallowed = Promise.withResolvers();
       enter("swallowing");
       return swallowed.promise;
+    },
+    follow(port) {
+      address.port = port;
     },
     restore() {
       for (const pair of pairs) if (pair.hasLostData) reset(pair);

@@ -1,0 +1,69 @@
+import { randomUUID } from "node:crypto";
+import { READ_CHANGES } from "../../../server/cluster/changes/change-log.ts";
+import { entriesOf, type StoredChange } from "../../../server/cluster/changes/entries.ts";
+import type { Cluster } from "../../../server/cluster/cluster.ts";
+import { Database } from "../../../server/cluster/database/database.ts";
+import { BEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
+import { appendTicks, runningSessions, withPostgres, withStorage } from "../cluster/with-cluster.ts";
+import { processorTime } from "../processor-time.ts";
+import { type Figure, report } from "../result.ts";
+
+/*
+ * Measures the processor time of the statements of a cluster, which `npm run simulate:cluster -- --scale` computes with.
+ */
+
+const TIMES = 3000;
+const NO_USAGE = { inputTokens: 0, outputTokens: 0 };
+
+const figures = await withPostgres((stage) => withStorage(stage, measure));
+report({ row: "cluster costs", figures });
+process.exit(0);
+
+async function measure(cluster: Cluster): Promise<Figure[]> {
+  const figure = (name: string, value: number) => ({ name, value, unit: "µs" });
+  const database = new Database({ url: cluster.config.databaseUrl, name: "bench", connections: 1 });
+  const { query } = database;
+  /** Returns the processor time of PostgreSQL's connections for each of some repetitions. */
+  const costOf = async (times: number, run: () => Promise<unknown>) => {
+    const pids = (await query<{ pid: number }>("SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend'")).map(
+      ({ pid }) => pid,
+    );
+    const before = await processorTime(pids);
+    for (let time = 0; time < times; time++) await run();
+    return ((await processorTime(pids)) - before) / times;
+  };
+
+  const logs = await runningSessions(cluster, 101);
+  const tick = await costOf(TIMES, () => appendTicks(logs.slice(0, 1), 1, 1));
+  const tickRow = ((await costOf(TIMES / 5, () => appendTicks(logs, 1, 1))) - tick) / 100;
+
+  const first = cluster.changes.position;
+  for (let turn = 0; turn < 100; turn++) {
+    const [log, turnId] = [logs[turn] as (typeof logs)[number], randomUUID()];
+    await log.whenCommitted(log.append({ type: "turn_started", turnId, text: "Hello", userId: "bench" }).seq);
+    await log.whenCommitted(log.append({ type: "turn_complete", turnId, finalText: "Hello", stopReason: "end_turn", usage: NO_USAGE }).seq);
+  }
+  await cluster.sync();
+  const rows = (await query<StoredChange>(READ_CHANGES, [cluster.id, first])).slice(1);
+  const read = await costOf(TIMES, () => query(READ_CHANGES, [cluster.id, cluster.changes.position]));
+  const readRow = ((await costOf(TIMES / 5, () => query(READ_CHANGES, [cluster.id, first]))) - read) / rows.length;
+  const used = await processorTime([process.pid]);
+  for (let time = 0; time < 50; time++)
+    await cluster.storage.copies.apply((await query<StoredChange>(READ_CHANGES, [cluster.id, first])).flatMap(entriesOf));
+  const apply = ((await processorTime([process.pid])) - used) / (50 * rows.length);
+
+  const beat = await costOf(TIMES, () => query(BEAT, [cluster.id, 0]));
+  for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);
+  await query("ANALYZE");
+  const beatRow = ((await costOf(TIMES / 5, () => query(BEAT, [cluster.id, 0]))) - beat) / 1000;
+  database.close();
+  return [
+    figure("PostgreSQL: a commit of events", tick),
+    figure("PostgreSQL: each further session in it", tickRow),
+    figure("PostgreSQL: a read of changes", read),
+    figure("PostgreSQL: each row that it returns", readRow),
+    figure("gateway: applying a row of changes", apply),
+    figure("PostgreSQL: a beat", beat),
+    figure("PostgreSQL: each gateway that it returns", beatRow),
+  ];
+}

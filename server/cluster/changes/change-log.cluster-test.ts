@@ -1,0 +1,116 @@
+import { existsSync } from "node:fs";
+import pg from "pg";
+import { expect, onTestFinished, test } from "vitest";
+import { OWN_SCHEMA } from "../../storage/database-pool.ts";
+import type { Cluster } from "../cluster.ts";
+import { startCuttingProxy } from "../testing/cutting-proxy.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
+
+const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
+
+/** Adds 1 to a number in the registry. */
+const count = (cluster: Cluster) =>
+  cluster.storage.transactAndRead<[[{ position: number }]]>(REGISTRY, [
+    {
+      sql: "INSERT INTO journal_sources VALUES ('test', 1) ON CONFLICT DO UPDATE SET position = position + 1 RETURNING position",
+      params: [],
+    },
+  ]);
+const counted = async ({ storage }: Cluster) =>
+  (await storage.query<{ position: number }>(REGISTRY, "SELECT position FROM journal_sources WHERE id = 'test'", []))[0]?.position;
+
+test("transactions of all gateways run in one order, also across a snapshot, and one that fails does so everywhere", async () => {
+  const cluster = await startTestCluster();
+  const gateways = (await Promise.all([cluster.start(), cluster.start()])).map((gateway) => gateway.cluster);
+  const [first, second] = gateways as [Cluster, Cluster];
+  const results: number[] = [];
+  const countOften = async (gateway: Cluster) => {
+    for (let round = 0; round < 25; round++) results.push((await count(gateway))[0][0].position);
+  };
+  await Promise.all([...gateways, ...gateways].map(countOften));
+  expect(results.sort((left, right) => left - right)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
+
+  const reset = { sql: "UPDATE journal_sources SET position = 0", params: [] };
+  await expect(first.storage.transact(REGISTRY, [{ ...reset, expectChanges: 9 }])).rejects.toMatchObject({ failure: "condition" });
+  await expect(first.storage.transact(REGISTRY, [reset, { sql: "INSERT INTO missing VALUES (1)", params: [] }])).rejects.toThrow(
+    "no such table",
+  );
+  expect(await counted(second)).toBe(100);
+
+  await first.compact();
+  expect(await cluster.query("SELECT FROM changes WHERE body LIKE '%journal_sources%'")).toEqual([]);
+  await count(second);
+  expect(await counted((await cluster.start()).cluster)).toBe(101);
+
+  await first.dropTenant("acme");
+  await expect(count(second)).rejects.toThrow("The tenant was purged.");
+  await second.compact();
+  expect(await cluster.query("SELECT FROM snapshots WHERE tenant_id = 'acme'")).toEqual([]);
+  const later = (await cluster.start()).cluster;
+  await expect(count(later)).rejects.toThrow("The tenant was purged.");
+  expect([...gateways, later].map(({ storage }) => existsSync(storage.layout.registry("acme")))).toEqual([false, false, false]);
+});
+
+test.each([
+  ["COMMIT", 12],
+  ["ROLLBACK", 2],
+])("a reader waits for an earlier transaction that is still running, until its %s", async (end, expected) => {
+  const cluster = await startTestCluster();
+  const { cluster: gateway } = await cluster.start();
+  await count(gateway);
+  const slow = new pg.Client(cluster.databaseUrl);
+  await slow.connect();
+  onTestFinished(() => slow.end());
+  const change = { database: REGISTRY, statements: [{ sql: "UPDATE journal_sources SET position = position + 10", params: [] }] };
+  await slow.query("BEGIN");
+  await slow.query("INSERT INTO changes (body) VALUES ($1)", [
+    JSON.stringify([{ kind: "change", change }, { kind: "of a later version" }]),
+  ]);
+  const counting = count(gateway);
+  const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'transactionid'";
+  await expect.poll(() => cluster.query(waiting)).not.toEqual([]);
+  await slow.query(end);
+  expect(await counting).toEqual([[{ position: expected }]]);
+});
+
+test("a transaction whose answer was lost takes effect once", async () => {
+  const cluster = await startTestCluster();
+  const proxy = await startCuttingProxy(cluster.databaseUrl);
+  onTestFinished(() => proxy.close());
+  const { cluster: gateway, app } = await cluster.start({ env: { DATABASE_URL: proxy.url } });
+  await app.opened;
+  await count(gateway);
+  const stored = async () => (await cluster.query("SELECT FROM changes WHERE body LIKE '%journal_sources VALUES%'")).length;
+  void proxy.swallowAnswers();
+  const counting = count(gateway);
+  await expect.poll(stored).toBe(2);
+  proxy.restore();
+  expect(await counting).toEqual([[{ position: 2 }]]);
+  await count(gateway);
+  expect([await counted(gateway), await stored()]).toEqual([3, 3]);
+});
+
+test("a gateway applies the migration of a newer one, and goes on", async () => {
+  const cluster = await startTestCluster();
+  const { cluster: older } = await cluster.start();
+  await count(older);
+  await older.compact();
+  const steps = { ...OWN_SCHEMA, registry: [...OWN_SCHEMA.registry, "CREATE TABLE newer AS SELECT position FROM journal_sources"] };
+  await count(older);
+  await older.changes.append({ kind: "schema", steps });
+  await count(older);
+  for (const { storage } of [older, (await cluster.start()).cluster]) {
+    expect(await storage.query(REGISTRY, "SELECT position FROM newer", [])).toEqual([{ position: 2 }]);
+  }
+});
+
+test("a gateway leaves if the database has lost a change that it has applied", async () => {
+  const cluster = await startTestCluster();
+  const { cluster: gateway, app } = await cluster.start();
+  await app.opened;
+  await count(gateway);
+  const reason = new Promise((resolve) => gateway.onFenced(resolve));
+  await cluster.query("DELETE FROM changes");
+  expect(await reason).toBe("the database has lost changes that this gateway has applied");
+  await expect(counted(gateway)).rejects.toMatchObject({ failure: "away" });
+});

@@ -1,0 +1,150 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, onTestFinished, test } from "vitest";
+import type { AgentsFile } from "../../generated/gateway/types.ts";
+import { Postgres } from "../../scripts/cluster/postgres.ts";
+import { AgentCatalogue } from "../agents/catalogue.ts";
+import { limitFiles } from "../testing/file-limit.ts";
+import type { GatewayProcess } from "../testing/gateway-process.ts";
+import { seededRandom } from "../testing/seeded-random.ts";
+import { temporaryFolder } from "../testing/temporary-folder.ts";
+import { TestClient } from "../testing/test-client.ts";
+import { BusyClient } from "./testing/busy-client.ts";
+import { type CuttingProxy, startCuttingProxy } from "./testing/cutting-proxy.ts";
+import { startTestCluster, type TestCluster } from "./testing/test-cluster.ts";
+
+const AGENT = fileURLToPath(new URL("../../conformance/agent/main.ts", import.meta.url));
+/** Each round has every fault of a gateway once. */
+const ROUNDS = Number(process.env["ROUNDS"] ?? 1);
+const EXIT_RESTART = 75;
+const GRANTED = 100_000;
+
+/** A gateway with its own way to the database. */
+interface Node {
+  gateway: GatewayProcess;
+  proxy: CuttingProxy;
+}
+
+test(
+  "nothing acknowledged is lost, doubled or out of order, whichever way gateways and the primary fail",
+  async () => {
+    const primary = await Postgres.start({ isDurable: false });
+    onTestFinished(() => primary.stop());
+    const cluster = await startTestCluster(primary.url());
+    const standby = await primary.startStandby();
+    onTestFinished(() => standby.stop());
+    const agents = join(await temporaryFolder(), "agents.json");
+    const priced = { runtime: "acp", command: process.execPath, args: [AGENT], pricing: { reserve: "2", turn: "1" } };
+    await writeFile(agents, JSON.stringify({ priced }));
+    const startNode = async (): Promise<Node> => {
+      const proxy = await startCuttingProxy(cluster.databaseUrl);
+      onTestFinished(() => proxy.close());
+      return { proxy, gateway: await cluster.spawn({ DATABASE_URL: proxy.url, TAKEOVER_TIME: "2400", AGENTS_FILE: agents }) };
+    };
+    const nodes = await Promise.all([startNode(), startNode(), startNode()]);
+    const random = seededRandom(1);
+    const anyUrl = () => (nodes[random(nodes.length)] as Node).gateway.url;
+    const grant = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ amount: String(GRANTED) }) };
+    expect((await fetch(`${anyUrl()}/api/v1/billing/grants`, grant)).ok).toBe(true);
+    const clients: BusyClient[] = [];
+    for (const [index, { gateway }] of nodes.entries()) {
+      const sessionId = await (await TestClient.connect(gateway.url)).createSession(index === 0 ? "priced" : "echo");
+      clients.push(new BusyClient(sessionId, "words 10 a b c d e f g h", anyUrl));
+    }
+    onTestFinished(async () => void (await Promise.all(clients.map((client) => client.stop()))));
+    // On a busy machine, any gateway can miss its beats. A supervisor starts it again.
+    const supervising = setInterval(() => {
+      for (const { gateway } of nodes) if (gateway.hasEnded) gateway.restart().catch(() => undefined);
+    }, 200);
+    onTestFinished(() => clearInterval(supervising));
+    const progress = async () => {
+      await Promise.all(clients.map((client) => client.progress()));
+      expect(clients.flatMap(({ problems }) => problems)).toEqual([]);
+    };
+
+    /** Takes the owner of the session with an agent process out of the load balancer, until its fault is over. */
+    const hitOwner = async (fault: (node: Node) => Promise<void>) => {
+      await progress();
+      const owner = await ownerOf(cluster, (clients[0] as BusyClient).sessionId, nodes);
+      nodes.splice(nodes.indexOf(owner), 1);
+      await fault(owner);
+      if (owner.gateway.hasEnded) await owner.gateway.restart();
+      nodes.push(owner);
+    };
+    const withoutIt = async () => {
+      for (const client of clients) client.reconnect();
+      await progress();
+    };
+    for (let round = 0; round < ROUNDS; round++) {
+      await hitOwner(async ({ gateway }) => {
+        await gateway.kill();
+        await progress();
+      });
+      await hitOwner(async ({ gateway }) => {
+        process.kill(gateway.pid, "SIGSTOP");
+        await withoutIt();
+        expect(await gateway.end("SIGCONT")).toBe(EXIT_RESTART);
+      });
+      await hitOwner(async ({ gateway, proxy }) => {
+        proxy.stall();
+        await withoutIt();
+        // Delivers the appends that have waited.
+        proxy.restore();
+        expect(await gateway.ended()).toBe(EXIT_RESTART);
+      });
+      await hitOwner(async ({ proxy }) => {
+        for (let count = 0; count < 5; count++) {
+          await proxy.swallowAnswers();
+          proxy.restore();
+          await (clients[0] as BusyClient).progress();
+        }
+      });
+      await hitOwner(async ({ gateway }) => {
+        limitFiles(gateway.pid, 0);
+        expect(await gateway.ended()).toBe(EXIT_RESTART);
+      });
+    }
+    await progress();
+    await primary.kill();
+    await standby.promote();
+    for (const { proxy } of nodes) proxy.follow(standby.port);
+    await progress();
+    await Promise.all(clients.map((client) => client.stop()));
+
+    // A new gateway knows nothing but what the former standby has.
+    const databaseUrl = standby.url(new URL(cluster.databaseUrl).pathname.slice(1));
+    clearInterval(supervising);
+    for (const { gateway } of nodes) await gateway.end("SIGTERM");
+    const last = await cluster.start({ env: { DATABASE_URL: databaseUrl }, catalogue: new AgentCatalogue({ priced } as AgentsFile) });
+    const inRegistry = (sql: string, ...params: string[]) => last.cluster.storage.query({ kind: "registry", tenantId: "dev" }, sql, params);
+    for (const { sessionId, events, acknowledged } of clients) {
+      const reader = await last.connect();
+      await reader.join(sessionId, { afterSeq: 0 });
+      const { turnId: lastTurn = "" } = await reader.request({ type: "run_turn", sessionId, text: "last", whenBusy: "queue" }, "ack");
+      await reader.turnEnd(lastTurn);
+      const log = reader.eventsOf(sessionId);
+      expect(log.map(({ seq }) => seq)).toEqual(log.map((_, index) => index + 1));
+      expect(log.slice(0, events.length).map((event) => JSON.stringify(event))).toEqual(events);
+      const started = log.flatMap((event) => (event.type === "turn_started" ? event.turnId : []));
+      expect(started.slice(0, acknowledged.size)).toEqual([...acknowledged.values()]);
+      expect(new Set(started).size).toBe(started.length);
+      const entries = await inRegistry("SELECT 1 FROM journal WHERE type = 'turn.started' AND subject = ?", `sessions/${sessionId}`);
+      expect(entries).toHaveLength(started.length);
+      if (sessionId !== clients[0]?.sessionId) continue;
+      const charged = log.filter(
+        (event) => (event.type === "turn_complete" || event.type === "turn_stopped") && event.usage.credits === "1",
+      );
+      expect(await inRegistry("SELECT sum(amount) / 1e6 AS balance FROM credit_ledger")).toEqual([{ balance: GRANTED - charged.length }]);
+      expect(log.filter((event) => event.type === "turn_error" && event.code === "GATEWAY_RESTARTED").length).toBeGreaterThan(0);
+    }
+  },
+  300_000 * ROUNDS,
+);
+
+async function ownerOf(cluster: TestCluster, sessionId: string, nodes: readonly Node[]): Promise<Node> {
+  for (;;) {
+    const [claim] = await cluster.query<{ owner: string }>("SELECT owner FROM claims WHERE key = $1", [`session/${sessionId}`]);
+    for (const node of nodes) if ((await cluster.idOf(node.gateway)) === claim?.owner) return node;
+  }
+}
