@@ -7,12 +7,12 @@ import { HOOK_MS } from "../core/limits.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
 import { EXTENSIONS } from "../protocol.ts";
 import { type Arrival, Connection } from "./connection.ts";
-import { ConnectionRejected, type SocketIoHost } from "./host.ts";
+import { ConnectionRejected, ConnectionTaken, type SocketIoHost } from "./host.ts";
 import { RoomAnnouncer } from "./room-announcer.ts";
 import { Sessions } from "./sessions.ts";
 
 export type { Connection } from "./connection.ts";
-export { type Admission, ConnectionRejected, type SocketIoHost } from "./host.ts";
+export { type Admission, ConnectionRejected, ConnectionTaken, type SocketIoHost } from "./host.ts";
 
 /** Time within which a client has to be authenticated, in ms. */
 const CONNECT_MS = 10_000;
@@ -62,7 +62,11 @@ export class SocketIoBinding {
     function onDisconnect(this: Socket, reason: DisconnectReason): void {
       const connection = connections.get(this);
       connections.delete(this);
-      if (connection !== undefined) end(connection, reason);
+      if (connection === undefined) return;
+      // Events that a client has sent before it left still reach their rooms.
+      const checking = reason === "client namespace disconnect" ? connection.checking : undefined;
+      if (checking === undefined) end(connection, reason);
+      else void Promise.allSettled([checking]).then(() => end(connection, reason));
     }
     this.io.on("connection", (socket) => {
       const arrival = this.#arrivals.get(socket) as Arrival;
@@ -120,6 +124,12 @@ export class SocketIoBinding {
       const cursor = typeof offset === "string" && offset.length <= CURSOR_LENGTH ? offset : NO_CURSOR;
       this.#arrivals.set(socket, { admission, sessionId, isExtended: query[EXTENSIONS] !== undefined, cursor });
     } catch (error) {
+      if (error instanceof ConnectionTaken) {
+        // Removes the listeners and the time limit of Socket.IO, which forgets the socket when this method has ended.
+        (socket.client as unknown as { destroy(): void }).destroy();
+        await error.serve(auth);
+        throw error;
+      }
       if (this.#isShared) this.#attempts.delete(socket.conn);
       if (error instanceof ConnectionRejected) throw error;
       this.#host.onError(error, "authenticate");

@@ -40,6 +40,8 @@ export class Connection implements Transport {
   readonly admission: Admission;
   /** Available after `open`. */
   client!: Client;
+  /** The host's check of the latest request, if that is asynchronous. For the binding. */
+  declare checking?: Promise<void>;
   readonly #host: SocketIoHost;
   readonly #outlet: Outlet;
   readonly #queue = new RequestQueue();
@@ -180,7 +182,11 @@ export class Connection implements Transport {
 
   async #handle(name: string, kind: RequestKind, payload: Payload, acknowledge: Acknowledge | null): Promise<void> {
     try {
-      this.admission.onRequest?.(name);
+      const checking = this.admission.onRequest?.(name);
+      if (checking instanceof Promise) {
+        this.checking = checking;
+        await checking;
+      }
       await kind.handle(this, payload, (fields) => acknowledge?.({ ok: true, ...fields }));
     } catch (error) {
       this.#reject(error, name, kind, acknowledge);

@@ -16,8 +16,8 @@ export interface Admission {
   onOpen?(connection: Connection): void;
   /** Called once after `onOpen`, when the connection has ended. */
   onClose?(connection: Connection): void;
-  /** Called before each request, with its name without `dialogue:`. Throw to reject it. */
-  onRequest?(name: string): void;
+  /** Called before each request, with its name without `dialogue:`. Throw to reject it. Promises must settle in the order of the calls. */
+  onRequest?(name: string): Promise<void> | void;
 }
 
 /** Options of `SocketIoBinding`: the part of the program that hosts it. */
@@ -27,6 +27,7 @@ export interface SocketIoHost {
    *
    * @param earlier user of the connection that the client resumes, of which it has shown the secret ID
    * @throws ConnectionRejected
+   * @throws ConnectionTaken
    */
   authenticate(socket: Socket, earlier: RoomUser | undefined): Admission | Promise<Admission>;
   /** Another time limit of `authenticate`, in ms. After 10 s the connection is closed in any case, and its client tries again. */
@@ -51,6 +52,18 @@ export class ConnectionRejected extends Error {
   constructor(code: string, message: string) {
     super(message);
     this.data = { code };
+  }
+}
+
+/** Takes a connection away from Socket.IO, so that the host can pass its packets to another server. */
+export class ConnectionTaken extends Error {
+  override readonly name = "ConnectionTaken";
+  /** Serves the connection, and resolves when it is closed. Gets the payload of the client's request to connect. */
+  readonly serve: (auth: object) => Promise<void>;
+
+  constructor(serve: (auth: object) => Promise<void>) {
+    super("The host has taken the connection.");
+    this.serve = serve;
   }
 }
 

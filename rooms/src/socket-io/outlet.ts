@@ -59,9 +59,14 @@ export class Outlet {
     }
   }
 
+  /** Whether the client still has to read much of what was sent. */
+  get isBehind(): boolean {
+    return this.#engine.readyState === "open" && this.#unsent > this.#limit * WATERMARK;
+  }
+
   /** Resolves when the client has read most of what was sent, or has disconnected. */
   async drained(): Promise<void> {
-    while (this.#engine.readyState === "open" && this.#unsent > this.#limit * WATERMARK) await delay(DRAIN_CHECK_MS);
+    while (this.isBehind) await delay(DRAIN_CHECK_MS);
   }
 
   /** Ends the connection at once, and discards what is unsent. */
