@@ -133,7 +133,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       if (!isHandedOver) parts.hosts.close();
       await transports.closeConnections();
       await transports.close();
-      await services.rooms.close();
+      await unlessFenced(services.rooms.close());
       await services.uploadedFiles.close();
       await services.search.close();
       await services.denials.close();

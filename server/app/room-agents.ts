@@ -6,16 +6,16 @@ import type { Services } from "./services.ts";
 
 /** Lets agents take part in the rooms of all tenants, and defines their jobs. */
 export function createRoomAgents(
-  { storage, observer, now }: Core,
+  { storage, gateways, observer, now }: Core,
   { rooms, jobs, members, agentTurns }: Pick<Services, "rooms" | "jobs" | "members" | "agentTurns">,
 ): RoomAgents {
-  const store = new AgentStore(storage);
-  const agents = new RoomAgents({ directory: rooms, store, warn: observer.warn, now });
+  const store = new AgentStore(storage, gateways.queue("room-agents"));
+  const agents = new RoomAgents({ directory: rooms, gateways, store, warn: observer.warn, now });
   jobs.defineJob(
     answerJob({
       store,
       turns: agentTurns,
-      find: (tenantId, key) => agents.find(tenantId, key),
+      agents,
       async ownerOf(tenantId, { agentsSetBy }) {
         // No user has added the agents of a predefined room.
         const userId = agentsSetBy ?? (await members.list(tenantId)).find(({ role }) => role === "owner")?.user_id;

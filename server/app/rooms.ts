@@ -1,6 +1,7 @@
+import type { Cluster } from "../cluster/cluster.ts";
 import type { ConfigStore } from "../configuration/config-store.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
-import { RoomDirectory } from "../rooms/room-directory.ts";
+import { RoomDirectory, type SharedRooms } from "../rooms/room-directory.ts";
 import { GUEST } from "../rooms/room-user.ts";
 import type { Core } from "./core.ts";
 import type { SessionParts } from "./session-parts.ts";
@@ -11,7 +12,7 @@ export function createRooms(
   parts: SessionParts,
   services: { members: MemberDirectory; configStore: ConfigStore },
 ): RoomDirectory {
-  const { storage, gate, config, metrics, predefinedRooms = {}, observer, now } = core;
+  const { storage, gate, gateways, cluster, config, metrics, predefinedRooms = {}, observer, now } = core;
   const rooms = new RoomDirectory({
     storage,
     eventLog: parts.eventLog,
@@ -19,12 +20,29 @@ export function createRooms(
     store: services.configStore,
     predefined: predefinedRooms,
     gate,
+    gateways,
+    shared: cluster && sharedRooms(cluster),
     hasUser: async (tenantId, userId) =>
       (config.devMode && userId.startsWith(GUEST)) || (await services.members.read(tenantId, userId)) !== undefined,
     warn: observer.warn,
     now,
   });
-  gate.addPart({ name: "rooms", stop: (tenantId) => rooms.stop(tenantId) });
+  gate.addPart({ name: "rooms", stop: (tenantId) => rooms.stop(tenantId), purge: (tenantId) => rooms.purge(tenantId) });
   metrics.countRooms = () => rooms.count();
   return rooms;
+}
+
+/** Loads the code on first use. */
+function sharedRooms(cluster: Cluster): SharedRooms {
+  const table = async (tenantId: string) =>
+    new (await import("../cluster/rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
+  return {
+    async logsOf(tenantId, options) {
+      // The sync brings the definitions that the former owner has changed.
+      const [{ SharedRoomLogs }] = await Promise.all([import("../cluster/rooms/shared-room-logs.ts"), cluster.sync()]);
+      return new SharedRoomLogs(cluster, tenantId, options);
+    },
+    hasLogs: async (tenantId) => (await table(tenantId)).hasLogs(),
+    purge: async (tenantId) => (await table(tenantId)).purge(),
+  };
 }

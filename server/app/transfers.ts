@@ -1,3 +1,4 @@
+import { RoomTransfer } from "../rooms/room-transfer.ts";
 import { TransferJobs } from "../transfer/transfer-jobs.ts";
 import { ExportsOperations, ImportsOperations } from "../transfer/transfers-operations.ts";
 import type { Core } from "./core.ts";
@@ -12,11 +13,12 @@ export interface Transfers {
 
 /** Creates the endpoints of exports and imports, and defines their jobs. */
 export function createTransfers(
-  { storage, catalogue, gate, now }: Core,
+  { storage, gateways, catalogue, gate, now }: Core,
   { uploads, directory, broadcaster }: SessionParts,
   { jobs, automations, ...stores }: Pick<Services, "jobs" | "automations" | "configStore" | "members" | "roles" | "rooms" | "skills">,
 ): Transfers {
-  const services = { ...stores, storage, catalogue, uploads, directory, broadcaster, automations: automations.stores, now };
+  const rooms = new RoomTransfer(gateways, stores.rooms);
+  const services = { ...stores, rooms, storage, catalogue, uploads, directory, broadcaster, automations: automations.stores, now };
   const transfers = new TransferJobs(services);
   jobs.defineJob(transfers.exporting);
   jobs.defineJob(transfers.importing);

@@ -118,7 +118,8 @@ export async function createTransports(
     now,
     onConnections: (count) => metrics.connections.set(count),
   });
-  const socketIo = new SocketIoEndpoint({ guard, rooms: services.rooms, access, gate: core.gate, lifecycle, denials, devMode, log });
+  const peers = cluster && new (await import("../cluster/rooms/socket-io-relay.ts")).SocketIoRelay(cluster);
+  const socketIo = new SocketIoEndpoint({ guard, rooms: services.rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, log });
   const http = createHttpServer({
     server: listener.server,
     pipeline: relay?.requests ?? pipeline,

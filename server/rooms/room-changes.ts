@@ -15,6 +15,12 @@ import { userOf } from "./room-user.ts";
 import { isRoomId, violationsOf } from "./rooms-file.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 
+/** A member who sets the fields of a room, with the agents that can be chosen. */
+interface Author {
+  readonly caller: Membership;
+  readonly catalogue: Pick<AgentCatalogue, "check">;
+}
+
 /** Changes of the definitions of rooms by a member. */
 export class RoomChanges {
   readonly #tenant: TenantRooms;
@@ -40,17 +46,6 @@ export class RoomChanges {
       if (existing === undefined || definitionOf(existing).record.incarnation !== incarnation) throw error;
       return definitionOf(existing);
     }
-  }
-
-  /** Creates a room of an imported archive. The limit on the rate of new rooms does not apply. @param history JSON of its events */
-  async import({ id, ...settings }: NewRoom, createdBy: string, history: readonly string[]): Promise<void> {
-    const { rooms, logs, tenantId } = this.#tenant;
-    requirePermission(this.#caller, "room:create");
-    if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
-    const record = this.#checked({ name: settings.name, incarnation: randomUUID(), createdBy }, settings);
-    const definition = toDefinition(tenantId, id, record, 0);
-    if (history.length > 0) await logs.create(definition.logId, id, history);
-    await rooms.create(definition, null);
   }
 
   update(id: string, patch: RoomPatch, ifMatch: string | undefined): Promise<RecordedDefinition> {
@@ -120,19 +115,30 @@ export class RoomChanges {
     checkIfMatch(ifMatch, etagOf(current.version), "The room");
   }
 
-  /** Returns a record with new settings. @throws GatewayError INVALID_MESSAGE, FORBIDDEN, AGENT_NOT_FOUND */
   #checked(before: RoomRecord, fields: RoomSettings): RoomRecord {
-    const settings = settingsOf(fields);
-    const details = settingsProblems(settings, before);
-    if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
-    const { incarnation, createdBy, createdAt, agentsSetBy } = before;
-    const record = { ...settings, ...omitUndefined({ incarnation, createdBy, createdAt, agentsSetBy }) };
-    const { agents = [] } = settings;
-    if (isDeepStrictEqual(agents, before.agents ?? [])) return record;
-    if (agents.length > 0) {
-      for (const needed of ["session:create", "session:write"] as const) requirePermission(this.#caller, needed, "Agents need a session. ");
-    }
-    for (const { agentType } of agents) this.#catalogue.check(agentType);
-    return { ...record, agentsSetBy: this.#caller.userId };
+    return checkedRecord(before, fields, { caller: this.#caller, catalogue: this.#catalogue });
   }
+}
+
+/** Returns the record of a room of an imported archive. Throws like `checkedRecord`. */
+export function importedRecord({ id, ...settings }: NewRoom, createdBy: string, author: Author): RoomRecord {
+  requirePermission(author.caller, "room:create");
+  if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
+  return checkedRecord({ name: settings.name, incarnation: randomUUID(), createdBy }, settings, author);
+}
+
+/** Returns a record with new settings. @throws GatewayError INVALID_MESSAGE, FORBIDDEN, AGENT_NOT_FOUND */
+function checkedRecord(before: RoomRecord, fields: RoomSettings, { caller, catalogue }: Author): RoomRecord {
+  const settings = settingsOf(fields);
+  const details = settingsProblems(settings, before);
+  if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
+  const { incarnation, createdBy, createdAt, agentsSetBy } = before;
+  const record = { ...settings, ...omitUndefined({ incarnation, createdBy, createdAt, agentsSetBy }) };
+  const { agents = [] } = settings;
+  if (isDeepStrictEqual(agents, before.agents ?? [])) return record;
+  if (agents.length > 0) {
+    for (const needed of ["session:create", "session:write"] as const) requirePermission(caller, needed, "Agents need a session. ");
+  }
+  for (const { agentType } of agents) catalogue.check(agentType);
+  return { ...record, agentsSetBy: caller.userId };
 }

@@ -52,7 +52,7 @@ export class RoomLogs implements RoomStorage {
   readonly broadcaster: LogBroadcaster;
   readonly #options: RoomLogsOptions;
   readonly #tenantId: string;
-  readonly #database: DatabaseName;
+  protected readonly database: DatabaseName;
   readonly events: EventSource = {
     applyJournal: () => this.#apply(),
     events: async (request) => {
@@ -65,12 +65,12 @@ export class RoomLogs implements RoomStorage {
     this.broadcaster = options.broadcaster;
     this.#options = options;
     this.#tenantId = tenantId;
-    this.#database = { kind: "rooms", tenantId };
+    this.database = { kind: "rooms", tenantId };
   }
 
   async open(logId: string, roomId: string): Promise<OpenedLog> {
     const { eventLog, now } = this.#options;
-    const { lastSeq, ...state } = await this.#storage.openRoomLog(this.#tenantId, { logId, roomId, since: now() - LIMITS.roomRetention });
+    const { lastSeq, ...state } = await this.storage.openRoomLog(this.#tenantId, { logId, roomId, since: now() - LIMITS.roomRetention });
     return { ...state, log: new Log(eventLog, SECTION.roomEvents, this.#tenantId, logId, lastSeq) };
   }
 
@@ -95,22 +95,19 @@ export class RoomLogs implements RoomStorage {
     ];
     const examined = `UPDATE logs SET pruned_seq = coalesce(
       (SELECT min(seq) - 1 FROM events WHERE log = number AND seq > pruned_seq AND ts >= ?), last_seq) WHERE id = ?`;
-    await this.#storage.transact(this.#database, [
-      { sql: examined, params: [before, logId] },
-      ...removals({ logId, before, excessSeq: 0 }),
-    ]);
+    await this.storage.transact(this.database, [{ sql: examined, params: [before, logId] }, ...removals({ logId, before, excessSeq: 0 })]);
     // Measured only now, so that events without history do not displace stored ones.
     const excessSeq = await this.#excessSeq(logId, before);
-    if (excessSeq > 0) await this.#storage.transact(this.#database, removals({ logId, before, excessSeq }));
+    if (excessSeq > 0) await this.storage.transact(this.database, removals({ logId, before, excessSeq }));
     const sql = `SELECT name, seq FROM removed WHERE log = ${LOG}`;
-    const removed = await this.#storage.query<{ name: string; seq: number }>(this.#database, sql, [logId]);
+    const removed = await this.storage.query<{ name: string; seq: number }>(this.database, sql, [logId]);
     return Object.fromEntries(removed.map(({ name, seq }) => [name, seq]));
   }
 
   async delete(logId: string): Promise<void> {
     const statements = [`DELETE FROM events WHERE log = ${LOG}`, `DELETE FROM removed WHERE log = ${LOG}`, "DELETE FROM logs WHERE id = ?"];
-    await this.#storage.transact(
-      this.#database,
+    await this.storage.transact(
+      this.database,
       statements.map((sql) => ({ sql, params: [logId] })),
     );
   }
@@ -140,31 +137,30 @@ export class RoomLogs implements RoomStorage {
   /** Creates a log with events, before its room exists. If the room never does, a sweep removes the log. */
   async create(logId: string, roomId: string, events: readonly string[]): Promise<void> {
     await this.open(logId, roomId);
-    const sql = `INSERT INTO events (log, seq, name, ts, json) VALUES (${LOG}, ?, ?, ?, ?)`;
-    for (let from = 0; from < events.length; from += BATCH_EVENTS) {
-      const inserts = events.slice(from, from + BATCH_EVENTS).map((json) => {
-        const { name, ts } = headOf(json);
-        return { sql, params: [logId, seqOf(json), name, ts, json] };
-      });
-      const advance = { sql: "UPDATE logs SET last_seq = (SELECT max(seq) FROM events WHERE log = number) WHERE id = ?", params: [logId] };
-      await this.#storage.transact(this.#database, [...inserts, advance]);
-    }
+    await this.insert(logId, events);
   }
 
   /** Lists all logs. */
   async list(): Promise<StoredLog[]> {
     await this.#apply();
     const sql = "SELECT id AS logId, room_id AS roomId, pruned_seq < last_seq AS isUnpruned, orphaned_at AS orphanedAt FROM logs";
-    return this.#storage.query<StoredLog>(this.#database, sql, []);
+    return this.storage.query<StoredLog>(this.database, sql, []);
   }
 
   /** Records since when a log has no room. @param time Unix milliseconds; null if it has one again */
   async markOrphaned(logId: string, time: number | null): Promise<void> {
-    await this.#storage.transact(this.#database, [{ sql: "UPDATE logs SET orphaned_at = ? WHERE id = ?", params: [time, logId] }]);
+    await this.storage.transact(this.database, [{ sql: "UPDATE logs SET orphaned_at = ? WHERE id = ?", params: [time, logId] }]);
+  }
+
+  /** Adds events to a log that takes no commits yet. */
+  protected async insert(logId: string, events: readonly string[]): Promise<void> {
+    for (let from = 0; from < events.length; from += BATCH_EVENTS) {
+      await this.storage.transact(this.database, insertEvents(logId, events.slice(from, from + BATCH_EVENTS)));
+    }
   }
 
   /** @throws GatewayError if the tenant is closed: its database must not be opened again */
-  get #storage(): Storage {
+  protected get storage(): Storage {
     this.#options.gate.check(this.#tenantId);
     return this.#options.storage;
   }
@@ -173,17 +169,27 @@ export class RoomLogs implements RoomStorage {
   async #excessSeq(logId: string, before: number): Promise<number> {
     const sql = `SELECT max(seq) AS seq FROM (SELECT seq, sum(bytes) OVER (ORDER BY seq DESC) AS total
       FROM (SELECT seq, octet_length(json) AS bytes FROM events WHERE log = ${LOG} AND ts < ?)) WHERE total > ?`;
-    const [row] = await this.#storage.query<{ seq: number | null }>(this.#database, sql, [logId, before, LIMITS.roomHistoryBytes]);
+    const [row] = await this.storage.query<{ seq: number | null }>(this.database, sql, [logId, before, LIMITS.roomHistoryBytes]);
     return row?.seq ?? 0;
   }
 
   async #apply(): Promise<void> {
-    await this.#storage.applyRoomEvents(this.#tenantId);
+    await this.storage.applyRoomEvents(this.#tenantId);
   }
 
   async #read(selection: RoomSelection): Promise<SelectedEvents> {
-    return this.#storage.roomEvents(this.#tenantId, selection);
+    return this.storage.roomEvents(this.#tenantId, selection);
   }
+}
+
+/** Returns the statements that add events, at least one, to the end of a log. */
+export function insertEvents(logId: string, events: readonly string[]): Statement[] {
+  const sql = `INSERT INTO events (log, seq, name, ts, json) VALUES (${LOG}, ?, ?, ?, ?)`;
+  const inserts = events.map((json) => {
+    const { name, ts } = headOf(json);
+    return { sql, params: [logId, seqOf(json), name, ts, json] };
+  });
+  return [...inserts, { sql: "UPDATE logs SET last_seq = (SELECT max(seq) FROM events WHERE log = number) WHERE id = ?", params: [logId] }];
 }
 
 /**

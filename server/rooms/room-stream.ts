@@ -8,7 +8,7 @@ import { type EventStream, sse } from "../sessions/event-stream.ts";
 import type { EventStreams } from "../sessions/event-streams.ts";
 import { eventTypeOf } from "../wire/event-json.ts";
 import { joinedMessage, noticeMessage } from "./room-messages.ts";
-import { holdRoomAccess, userOf } from "./room-user.ts";
+import { holdRoomAccess, type MemberUser, userOf } from "./room-user.ts";
 
 const SERVER_SENT: Wire = {
   encode: ({ frames, events }) =>
@@ -64,7 +64,8 @@ export async function streamRoom(
   { membership, http }: Call,
 ): Promise<AsyncGenerator<string>> {
   const transport = new StreamTransport();
-  const client = rooms.connect(transport, userOf(membership));
+  const user: MemberUser = { ...userOf(membership), roomsMoved: () => void http.end() };
+  const client = rooms.connect(transport, user);
   const release = holdRoomAccess(access, { membership, expiresAt: null }, () => void http.end());
   const leave = () => {
     release();

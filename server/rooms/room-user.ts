@@ -13,6 +13,8 @@ export interface MemberUser extends RoomUser {
   readonly auth: Membership;
   /** Caller for the journal, if requests do not pass the pipeline of REST. */
   readonly origin?: Origin;
+  /** Ends the connection so that its client reconnects. Called when the gateway gives up the rooms of the tenant. */
+  roomsMoved?(): void;
 }
 
 export function userOf(membership: Membership): MemberUser {

@@ -107,7 +107,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
   }
 
   #in<Result>({ membership }: Call, run: (tenant: TenantRooms) => Promise<Result>): Promise<Result> {
-    return withGatewayErrors(async () => run(await this.#options.directory.of(membership.tenantId)));
+    return withGatewayErrors(() => this.#options.directory.use(membership.tenantId, run));
   }
 
   #change<Result>(call: Call, run: (changes: RoomChanges) => Promise<Result>): Promise<Result> {

@@ -1,9 +1,10 @@
+import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import type * as messages from "../../generated/gateway/handlers.ts";
 import { textFrame } from "../../log/text-frame.ts";
 import type { Client } from "../../rooms/src/core/client.ts";
 import type { Transport, Wire } from "../../rooms/src/core/wire.ts";
 import { omitUndefined } from "../foundation/omit-undefined.ts";
-import { ACCESS_ENDS, type AccessHolder, type OpenAccess } from "../people/access/open-access.ts";
+import { ACCESS_ENDS, type AccessEnd, type AccessHolder, type OpenAccess } from "../people/access/open-access.ts";
 import type { Call, SessionRef } from "../request/call.ts";
 import type { Membership } from "../request/membership.ts";
 import type { RoomDirectory } from "./room-directory.ts";
@@ -24,6 +25,8 @@ type RoomCall = Call<SessionRef, RoomConnection>;
 
 /** Clients of `/ws` receive the frames of the log as they are. */
 const NATIVE: Wire = { encode: null, notice: (notice) => textFrame(noticeMessage(notice)) };
+
+const MOVED: AccessEnd = { closeCode: CLOSE_CODES.SHUTDOWN, reason: "The rooms have moved to another gateway.", error: null };
 
 /** The part of a connection in rooms: its user, and the transport of their events. */
 export class RoomSeat implements Transport, MemberUser {
@@ -54,6 +57,10 @@ export class RoomSeat implements Transport, MemberUser {
     this.#release?.();
     // The connection itself ends with its token.
     this.#release = holdRoomAccess(this.#access, { membership, expiresAt: null }, (end) => this.#connection.accessEnded(end));
+  }
+
+  roomsMoved(): void {
+    this.#connection.accessEnded(MOVED);
   }
 
   /** Leaves all rooms. Call it once the connection has closed, and its messages are handled. */
@@ -93,7 +100,9 @@ export class RoomsService implements messages.RoomsHandlers<RoomCall> {
     });
   }
 
-  async leaveRoom({ type, roomId }: messages.LeaveRoomReceived, { connection }: RoomCall) {
+  async leaveRoom({ type, roomId }: messages.LeaveRoomReceived, { connection, membership }: RoomCall) {
+    // The connection may have joined the room at another gateway, which then has to get the message.
+    if (connection?.rooms === null && this.#directory.isShared) await this.#directory.of(membership.tenantId);
     connection?.rooms?.client.leave(roomId);
     return { messageType: type };
   }

@@ -6,7 +6,7 @@ import type { ConfigStore } from "../configuration/config-store.ts";
 import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, toResource } from "./room-resource.ts";
-import { permits } from "./room-user.ts";
+import { type MemberUser, permits } from "./room-user.ts";
 import { StoredRooms } from "./stored-rooms.ts";
 
 export interface TenantRoomsOptions extends RoomLogsOptions {
@@ -29,13 +29,13 @@ export class TenantRooms {
   readonly logs: RoomLogs;
   readonly #options: TenantRoomsOptions;
 
-  private constructor(tenantId: string, options: TenantRoomsOptions) {
+  private constructor(tenantId: string, options: TenantRoomsOptions, logs: RoomLogs) {
     const { store, now } = options;
     const warn = (message: string, error: unknown) => options.warn(tenantId, "", message, error);
     const predefined = Object.entries(options.predefined).filter(([, { tenants }]) => tenants?.includes(tenantId) ?? true);
     this.tenantId = tenantId;
     this.#options = options;
-    this.logs = new RoomLogs(tenantId, options);
+    this.logs = logs;
     this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, warn });
     this.rooms = new Rooms({
       storage: this.logs,
@@ -53,8 +53,8 @@ export class TenantRooms {
   }
 
   /** Loads the rooms of a tenant. @throws GatewayError CONFIG_UNAVAILABLE */
-  static async open(tenantId: string, options: TenantRoomsOptions): Promise<TenantRooms> {
-    const tenant = new TenantRooms(tenantId, options);
+  static async open(tenantId: string, options: TenantRoomsOptions, logs = new RoomLogs(tenantId, options)): Promise<TenantRooms> {
+    const tenant = new TenantRooms(tenantId, options, logs);
     try {
       await tenant.stored.load();
     } catch (error) {
@@ -67,6 +67,11 @@ export class TenantRooms {
   /** Returns the definition of a room that is no inbox, as REST shows it. */
   resourceOf(room: LiveRoom): Room {
     return toResource(definitionOf(room));
+  }
+
+  /** Whether any room has an agent. */
+  get hasAgents(): boolean {
+    return this.rooms.list().some((room) => this.resourceOf(room).agents.length > 0);
   }
 
   /** Whether a user exists in the tenant. */
@@ -94,6 +99,20 @@ export class TenantRooms {
   async close(): Promise<void> {
     this.stored.close();
     await this.rooms.close();
+  }
+
+  /** Disconnects all clients and closes, so that another gateway can continue. */
+  async giveUp(): Promise<void> {
+    this.#disconnectAll();
+    // Unlike `close`, this waits while the database is unavailable.
+    await this.#options.eventLog.flush();
+    await this.close();
+    // A client may have been admitted meanwhile.
+    this.#disconnectAll();
+  }
+
+  #disconnectAll(): void {
+    for (const { user } of [...this.rooms.clients()]) (user as MemberUser).roomsMoved?.();
   }
 
   /** Removes the old events of a room. With agents it is left to retention: they first read what a crash has left unanswered. */

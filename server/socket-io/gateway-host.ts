@@ -4,6 +4,7 @@ import type { Socket } from "socket.io";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ErrorCode, Permission } from "../../generated/gateway/types.ts";
+import { StorageError } from "../../log/storage-error.ts";
 import type { Rooms } from "../../rooms/src/core/rooms.ts";
 import type { Failure } from "../../rooms/src/protocol.ts";
 import { type Admission, type Connection, ConnectionRejected, SocketIoBinding } from "../../rooms/src/socket-io/binding.ts";
@@ -20,6 +21,7 @@ import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { GUEST, holdRoomAccess, type MemberUser } from "../rooms/room-user.ts";
 import type { Origin } from "../storage/journal-entry.ts";
 import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
+import type { SocketIoPeers } from "./socket-io-peers.ts";
 
 export interface GatewayHostOptions {
   readonly guard: UpgradeGuard;
@@ -30,6 +32,8 @@ export interface GatewayHostOptions {
   /** Records requests that were rejected for lack of a permission. */
   readonly denials: Pick<Denials, "add">;
   readonly devMode: boolean;
+  /** Null if the gateway is alone. */
+  readonly peers: SocketIoPeers | null;
   readonly log: Logger;
   /** Returns the IP address of the client that has opened a connection with a request. */
   readonly addressOf: (request: IncomingMessage) => string;
@@ -39,17 +43,17 @@ export interface GatewayHostOptions {
 const PERMISSIONS: Readonly<Record<string, Permission>> = { trigger: "room:write", createRoom: "room:create", deleteRoom: "room:create" };
 
 /** Errors after which a client is admitted later without any change on its side. */
-const TEMPORARY = new Set<ErrorCode>(["SHUTTING_DOWN", "CONFIG_UNAVAILABLE", "UPSTREAM_TIMEOUT"]);
+const TEMPORARY = new Set<ErrorCode>(["SHUTTING_DOWN", "CONFIG_UNAVAILABLE", "UPSTREAM_TIMEOUT", "OWNER_UNAVAILABLE"]);
 /** Time limit of admitting a client, in ms. The first one of a tenant may have to wait until the configuration store has started. */
 const ADMISSION_MS = 60_000;
 
 /** Creates the Socket.IO server of the gateway's rooms. */
 export function bindRooms(options: GatewayHostOptions): SocketIoBinding {
-  return new SocketIoBinding({
+  const binding = new SocketIoBinding({
     authenticate: (socket) =>
       admit(socket, options).catch((error: unknown) => {
         // A client that is rejected never reconnects by itself. One that loses its connection does.
-        if (error instanceof GatewayError && TEMPORARY.has(error.code)) socket.conn.close();
+        if (isTemporary(error)) socket.conn.close();
         const failure = describeError(error);
         throw failure === undefined ? error : new ConnectionRejected(failure.code, failure.message);
       }),
@@ -58,11 +62,23 @@ export function bindRooms(options: GatewayHostOptions): SocketIoBinding {
     onError: (error, where) => options.log.error({ error, where }, "request by Socket.IO failed"),
     sendBufferBytes: LIMITS.sendBufferBytes,
   });
+  const { peers } = options;
+  if (peers !== null) binding.io.engine.generateId = () => peers.newConnectionId();
+  return binding;
 }
 
-/** @throws GatewayError */
-async function admit({ request, handshake: { auth } }: Socket, options: GatewayHostOptions): Promise<Admission> {
-  const { guard, lifecycle, devMode, addressOf } = options;
+function isTemporary(error: unknown): boolean {
+  return error instanceof GatewayError ? TEMPORARY.has(error.code) : error instanceof StorageError && error.failure === "away";
+}
+
+/**
+ * @throws GatewayError
+ * @throws ConnectionTaken if another gateway owns the rooms
+ */
+async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admission> {
+  const { guard, lifecycle, devMode, peers, addressOf } = options;
+  const { request } = socket;
+  const { auth } = socket.handshake;
   lifecycle.check();
   const address = addressOf(request);
   const token = textOf(auth["token"]);
@@ -71,7 +87,8 @@ async function admit({ request, handshake: { auth } }: Socket, options: GatewayH
   const { membership } = caller;
   // A program may have a key that only sends direct messages.
   if (!membership.may("room:write")) requirePermission(membership, "room:read");
-  const { rooms } = await options.rooms.of(membership.tenantId);
+  const here = () => options.rooms.of(membership.tenantId);
+  const { rooms } = await (peers === null ? here() : peers.atOwner(socket, address, here));
   const claimed = devMode && membership.key === null ? (textOf(auth["userId"]) ?? token) : undefined;
   return new AdmittedCaller(rooms, claimed === undefined ? membership.userId : guestId(claimed), caller, address, options);
 }
@@ -84,6 +101,9 @@ class AdmittedCaller implements Admission, MemberUser {
   readonly #address: string;
   readonly #options: GatewayHostOptions;
   #clientId = "";
+  #connection: Connection | undefined;
+  /** Check of the latest request in a cluster. */
+  #checked: Promise<void> | undefined;
   #release: (() => void) | undefined;
 
   constructor(rooms: Rooms, id: string, caller: Authenticated, address: string, options: GatewayHostOptions) {
@@ -108,6 +128,7 @@ class AdmittedCaller implements Admission, MemberUser {
 
   onOpen(connection: Connection): void {
     this.#clientId = connection.client.id;
+    this.#connection = connection;
     this.#release = holdRoomAccess(this.#options.access, this.#caller, (end) => this.#end(connection, end));
   }
 
@@ -115,7 +136,23 @@ class AdmittedCaller implements Admission, MemberUser {
     this.#release?.();
   }
 
-  onRequest(name: string): void {
+  roomsMoved(): void {
+    this.#connection?.drop();
+  }
+
+  onRequest(name: string): Promise<void> | void {
+    const { peers } = this.#options;
+    if (peers === null) return this.#check(name);
+    // Another gateway may have changed the permissions just now.
+    const synced = peers.sync();
+    this.#checked = Promise.allSettled([this.#checked, synced])
+      .then(() => synced)
+      .then(() => this.#check(name));
+    return this.#checked;
+  }
+
+  /** @throws GatewayError SHUTTING_DOWN, FORBIDDEN */
+  #check(name: string): void {
     const { lifecycle, denials } = this.#options;
     const { membership } = this.#caller;
     const permission = PERMISSIONS[name] ?? "room:read";

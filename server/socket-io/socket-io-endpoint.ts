@@ -18,12 +18,16 @@ export class SocketIoEndpoint {
 
   constructor(options: SocketIoEndpointOptions) {
     this.#options = options;
+    options.peers?.serve(this);
   }
 
-  /** Handles a request of a polling client. Never rejects. */
-  async request(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  /** Handles a request of a polling client. Never rejects. @param relayedFor the client's address if another gateway passes it on */
+  async request(request: IncomingMessage, response: ServerResponse, relayedFor?: string): Promise<void> {
+    const { peers } = this.#options;
     try {
-      const binding = await this.#admit(request);
+      const address = this.#admit(request, relayedFor);
+      if (peers !== null && relayedFor === undefined && (await peers.forwardRequest(request, response, address))) return;
+      const binding = await this.#bind();
       response.setHeader("x-content-type-options", "nosniff");
       if (!response.closed) binding.handleRequest(request, response);
     } catch (error) {
@@ -33,11 +37,14 @@ export class SocketIoEndpoint {
     }
   }
 
-  /** Handles a request to upgrade to a WebSocket. Never rejects. */
-  async upgrade(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
+  /** Handles a request to upgrade to a WebSocket. Never rejects. @param relayedFor as for `request` */
+  async upgrade(request: IncomingMessage, socket: Socket, head: Buffer, relayedFor?: string): Promise<void> {
+    const { peers } = this.#options;
     socket.on("error", destroy);
     try {
-      const binding = await this.#admit(request);
+      const address = this.#admit(request, relayedFor);
+      if (peers !== null && relayedFor === undefined && (await peers.forwardUpgrade(request, socket, head, address))) return;
+      const binding = await this.#bind();
       if (!socket.destroyed) binding.handleUpgrade(request, socket, head);
     } catch (error) {
       refuseUpgrade(request, socket, this.#refusal(error));
@@ -49,11 +56,17 @@ export class SocketIoEndpoint {
     await (await this.#binding)?.close();
   }
 
-  /** @throws GatewayError SHUTTING_DOWN, FORBIDDEN */
-  #admit(request: IncomingMessage): Promise<SocketIoBinding> {
-    const { guard } = this.#options;
-    guard.check(request);
-    this.#addresses.set(request, guard.callerOf(request));
+  /** Returns the client's IP address. @throws GatewayError SHUTTING_DOWN, FORBIDDEN */
+  #admit(request: IncomingMessage, relayedFor: string | undefined): string {
+    const { guard, lifecycle } = this.#options;
+    if (relayedFor === undefined) guard.check(request);
+    else lifecycle.check();
+    const address = relayedFor ?? guard.callerOf(request);
+    this.#addresses.set(request, address);
+    return address;
+  }
+
+  #bind(): Promise<SocketIoBinding> {
     this.#binding ??= import("./gateway-host.ts").then(({ bindRooms }) =>
       bindRooms({ ...this.#options, addressOf: (first) => this.#addresses.get(first) ?? "" }),
     );

@@ -5,7 +5,7 @@ import type { JobContext } from "../jobs/job.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import type { RoleStore } from "../people/roles/role-store.ts";
 import type { Membership } from "../request/membership.ts";
-import type { RoomDirectory } from "../rooms/room-directory.ts";
+import type { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { Broadcaster } from "../sessions/log/broadcaster.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
@@ -23,7 +23,7 @@ export interface TransferServices {
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly members: Pick<MemberDirectory, "current" | "list">;
   readonly roles: Pick<RoleStore, "list" | "read" | "write">;
-  readonly rooms: Pick<RoomDirectory, "of">;
+  readonly rooms: RoomTransfer;
   readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;
   readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
   /** Returns the time in Unix milliseconds. */

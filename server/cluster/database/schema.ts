@@ -2,6 +2,7 @@ import { StorageError } from "../../../log/storage-error.ts";
 import type { Database } from "./database.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES } from "./tables/core.ts";
+import { ROOM_TABLES } from "./tables/rooms.ts";
 
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
@@ -12,6 +13,7 @@ const MIGRATIONS: readonly string[] = [
     // One line for each file of `tables/`.
     CORE_TABLES,
     CONFIGURATION_TABLES,
+    ROOM_TABLES,
   ].join("\n"),
 ];
 

@@ -75,6 +75,11 @@ export class SharedLogs {
     if (copy !== undefined) Object.assign(copy, { isOpen: false, tally: null, usedAt: performance.now() });
   }
 
+  /** Closes the log of a room whose copy is discarded. `open` then reads all its sections again. */
+  forget(logId: string): void {
+    this.#copies.delete(logId);
+  }
+
   /** Brings the copy of a session's log up to date, if another gateway may have written it. */
   refresh(sessionId: string): Promise<void> | undefined {
     if (this.#copies.get(sessionId)?.isOpen) return undefined;

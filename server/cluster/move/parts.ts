@@ -1,5 +1,6 @@
 import { CONFIGURATION_PART } from "../configuration/move-configuration.ts";
 import { ACCOUNTS_PART } from "../identity/move-accounts.ts";
+import { ROOMS_PART } from "../rooms/rooms-part.ts";
 import type { DataPart } from "./data-part.ts";
 
 /** Parts that are moved after the platform, the registries, the sessions and the files, in this order. */
@@ -7,4 +8,5 @@ export const DATA_PARTS: readonly DataPart[] = [
   // One line for each part.
   CONFIGURATION_PART,
   ACCOUNTS_PART,
+  ROOMS_PART,
 ];

@@ -1,5 +1,5 @@
 import type { RoomAgentError } from "../../../generated/gateway/types.ts";
-import { SerialQueue } from "../../foundation/serial-queue.ts";
+import type { Queue } from "../../foundation/serial-queue.ts";
 import { addJob } from "../../jobs/add-job.ts";
 import type { JobType } from "../../jobs/job.ts";
 import type { Statement } from "../../storage/requests.ts";
@@ -57,9 +57,11 @@ const BEGIN = `UPDATE room_agents SET turn_job = ?, turn_at = ?, turn_events = b
 /** Stores the progress of the agents in rooms. */
 export class AgentStore {
   readonly #storage: Pick<Storage, "query" | "transact">;
-  readonly #changes = new SerialQueue();
+  readonly #changes: Queue;
 
-  constructor(storage: Pick<Storage, "query" | "transact">) {
+  /** @param changes orders the changes of all gateways: the owner of a room adds to a backlog, and a job takes it anywhere */
+  constructor(storage: Pick<Storage, "query" | "transact">, changes: Queue) {
+    this.#changes = changes;
     this.#storage = storage;
   }
 

@@ -2,8 +2,7 @@ import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ErrorCode, RoomAgent, RoomAgentError, Room as RoomResource } from "../../../generated/gateway/types.ts";
-import { definitionOf } from "../../../rooms/src/core/definitions.ts";
-import type { Room } from "../../../rooms/src/core/room.ts";
+import { ANY_EVENT } from "../../../rooms/src/core/definitions.ts";
 import { RoomError } from "../../../rooms/src/core/room-error.ts";
 import type { AgentTurnResult, AgentTurns } from "../../automations/agent-turns.ts";
 import { hasNothingToReport } from "../../automations/answer.ts";
@@ -15,22 +14,28 @@ import type { Statement } from "../../storage/requests.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, ANSWER_JOB, beginTurn, endTurn, storeSession } from "./agent-store.ts";
 import { type Backlog, promptOf } from "./backlog.ts";
 import { AGENT } from "./read-log.ts";
-import { answerData, sendOnce } from "./room-answer.ts";
+import { type AgentEvent, answerData } from "./room-answer.ts";
 
 /** An agent with its room. */
 export interface PlacedAgent {
-  readonly room: Room;
   readonly resource: RoomResource;
   readonly agent: RoomAgent;
-  /** Aborted when the agent is removed from the room. */
-  readonly removed: AbortSignal;
+}
+
+/** The agents in the rooms of all gateways. */
+export interface PlacedAgents {
+  /** Returns null if the room does not have the agent any longer. */
+  find(tenantId: string, key: AgentKey): Promise<PlacedAgent | null>;
+  /** Sends an event once, if the room still has the agent. @param afterSeq number of an event that precedes it @throws RoomError */
+  send(tenantId: string, key: AgentKey, event: AgentEvent, afterSeq: number): Promise<void>;
+  /** Runs a function with a signal that is aborted when the agent is removed from the room. */
+  whileSeated<Result>(tenantId: string, key: AgentKey, run: (removed: AbortSignal) => Promise<Result>): Promise<Result>;
 }
 
 export interface AnswerJobOptions {
   readonly store: Pick<AgentStore, "read" | "change">;
   readonly turns: Pick<AgentTurns, "run">;
-  /** Returns null if the room does not have the agent any longer. */
-  readonly find: (tenantId: string, key: AgentKey) => Promise<PlacedAgent | null>;
+  readonly agents: PlacedAgents;
   /** Returns the member for whom the agents of a room work, with their current permissions; null if they have left the tenant. */
   readonly ownerOf: (tenantId: string, room: RoomResource) => Promise<Member | null>;
   readonly now: () => number;
@@ -49,7 +54,7 @@ type Failure = Pick<RoomAgentError, "code" | "message">;
 
 /** Returns the jobs that turn the backlog of an agent into an answer. A job that is repeated continues the same turn. */
 export function answerJob(options: AnswerJobOptions): JobDefinition<AgentKey> {
-  const { now } = options;
+  const { agents, now } = options;
   return {
     type: ANSWER_JOB,
     timeLimit: LIMITS.roomAgentTurn + MARGIN_MS,
@@ -59,12 +64,13 @@ export function answerJob(options: AnswerJobOptions): JobDefinition<AgentKey> {
       const failure = { code: "INTERNAL", message: "The gateway could not run the turn. See the list of jobs." } as const;
       return [endTurn(key, id, outcome === "cancelled" ? null : { ...failure, at: new Date(now()).toISOString() })];
     },
-    async run(key, context) {
-      const placed = await options.find(context.tenantId, key);
-      const progress = placed === null ? null : await claim(options, key, context);
-      if (placed === null || progress?.turn?.jobId !== context.job.id) return [];
-      return new Answer(options, key, context, { ...progress, events: progress.turn.events }).give(placed);
-    },
+    run: (key, context) =>
+      agents.whileSeated(context.tenantId, key, async (removed) => {
+        const placed = await agents.find(context.tenantId, key);
+        const progress = placed === null ? null : await claim(options, key, context);
+        if (placed === null || progress?.turn?.jobId !== context.job.id) return [];
+        return new Answer(options, key, context, { ...progress, events: progress.turn.events }).give(placed, removed);
+      }),
   };
 }
 
@@ -95,12 +101,13 @@ class Answer {
   }
 
   /** Runs the turn, and sends its answer or its failure to the room. Returns the statements that end it. */
-  async give(placed: PlacedAgent): Promise<Statement[]> {
-    const failure = await this.#answer(placed).catch((error: unknown) => this.#failureOf(error));
+  async give(placed: PlacedAgent, removed: AbortSignal): Promise<Statement[]> {
+    const failure = await this.#answer(placed, removed).catch((error: unknown) => this.#failureOf(error));
     const { id } = this.#context.job;
     if (failure === null) return [endTurn(this.#key, id, null)];
     try {
-      await this.#send(({ room }) => (definitionOf(room.definition, FAILED_EVENT) === undefined ? null : FAILED_EVENT), failure, {});
+      const isAccepted = ({ name }: { name: string }) => name === FAILED_EVENT || name === ANY_EVENT;
+      await this.#send(({ resource }) => (resource.events.some(isAccepted) ? FAILED_EVENT : null), failure, {});
     } catch (error) {
       // The room does not want the report in this form. The state of the agent has it.
       if (!(error instanceof RoomError)) throw error;
@@ -108,9 +115,9 @@ class Answer {
     return [endTurn(this.#key, id, { ...failure, at: new Date(this.#options.now()).toISOString() })];
   }
 
-  async #answer(placed: PlacedAgent): Promise<Failure | null> {
+  async #answer(placed: PlacedAgent, removed: AbortSignal): Promise<Failure | null> {
     const timeout = AbortSignal.timeout(LIMITS.roomAgentTurn);
-    const { outcome, text, error, sessionId, turnId } = await this.#run(placed, timeout);
+    const { outcome, text, error, sessionId, turnId } = await this.#run(placed, AbortSignal.any([removed, timeout]));
     if (outcome === "failed") return error;
     if (outcome === "stopped") {
       const message = `The agent was stopped because its turn took more than ${LIMITS.roomAgentTurn / 60_000} minutes.`;
@@ -123,7 +130,7 @@ class Answer {
   }
 
   /** @throws GatewayError if the turn cannot start */
-  async #run({ resource, agent, removed }: PlacedAgent, timeout: AbortSignal): Promise<AgentTurnResult> {
+  async #run({ resource, agent }: PlacedAgent, stop: AbortSignal): Promise<AgentTurnResult> {
     const { tenantId, job, signal } = this.#context;
     const { session, events } = this.#progress;
     const owner = await this.#options.ownerOf(tenantId, resource);
@@ -145,7 +152,7 @@ class Answer {
       onCreated: ({ id }) => [storeSession(this.#key, id, owner.userId)],
       correlationId: job.id,
       maxCost: null,
-      signal: AbortSignal.any([signal, removed, timeout]),
+      signal: AbortSignal.any([signal, stop]),
     });
   }
 
@@ -153,13 +160,14 @@ class Answer {
   async #send(nameOf: (placed: PlacedAgent) => string | null, data: object, meta: object): Promise<void> {
     const { tenantId, job } = this.#context;
     const { lastSeq } = this.#progress.events;
-    // The rooms of the tenant may have been unloaded during the turn.
-    const placed = await this.#options.find(tenantId, this.#key);
+    const { agents } = this.#options;
+    // The room may have changed during the turn.
+    const placed = await agents.find(tenantId, this.#key);
     const event = placed === null ? null : nameOf(placed);
-    if (placed === null || event === null) return;
+    if (event === null) return;
     const from = `${AGENT}${this.#key.agentType}`;
     const clientEventId = event === FAILED_EVENT ? `${job.id}.failed` : job.id;
-    await sendOnce(placed.room, { event, from, data, meta: { ...meta, afterSeq: lastSeq }, clientEventId }, lastSeq);
+    await agents.send(tenantId, this.#key, { event, from, data, meta: { ...meta, afterSeq: lastSeq }, clientEventId }, lastSeq);
   }
 
   /** Returns the failure that people see; null if the agent was removed. @throws if the job has to be tried again */

@@ -1,46 +1,56 @@
 import type { RoomAgentState, Room as RoomResource } from "../../../generated/gateway/types.ts";
 import type { Room } from "../../../rooms/src/core/room.ts";
+import type { Gateways } from "../../foundation/gateways.ts";
+import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
 import type { RoomDirectory } from "../room-directory.ts";
 import type { TenantRooms } from "../tenant-rooms.ts";
 import { AgentListener } from "./agent-listener.ts";
 import { type AgentKey, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
-import type { PlacedAgent } from "./answer-job.ts";
+import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
 import { AGENT } from "./read-log.ts";
+import { type AgentEvent, sendOnce } from "./room-answer.ts";
 
 export interface RoomAgentsOptions {
-  readonly directory: Pick<RoomDirectory, "of" | "onOpen">;
+  readonly directory: Pick<RoomDirectory, "use" | "onOpen">;
+  readonly gateways: Gateways;
   readonly store: AgentStore;
   /** Logs a failure that is not reported to a client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
   readonly now: () => number;
 }
 
-/** An agent in a room that is loaded. */
-interface Seat {
-  readonly listener: AgentListener;
-  readonly removal: AbortController;
-}
+/** Topic of the news that an agent was removed from a room, with the result of `idOf`. */
+const REMOVED = "rooms.agent-removed";
 
-/** Keeps the agents of all loaded rooms listening. */
-export class RoomAgents {
+/** Keeps the agents of all loaded rooms listening, and connects their jobs to the rooms. */
+export class RoomAgents implements PlacedAgents {
+  readonly find: OwnerCall<AgentKey, PlacedAgent | null>;
   readonly #options: RoomAgentsOptions;
+  readonly #send: OwnerCall<{ key: AgentKey; event: AgentEvent; afterSeq: number }, null>;
   /** The agents of each room, by type. */
-  readonly #seats = new WeakMap<Room, Map<string, Seat>>();
+  readonly #seats = new WeakMap<Room, Map<string, AgentListener>>();
+  /** Stops the jobs that run on this gateway, each with the result of `idOf`. */
+  readonly #removals = new Map<AbortController, string>();
 
   constructor(options: RoomAgentsOptions) {
     this.#options = options;
     options.directory.onOpen((tenant) => this.#open(tenant));
+    options.gateways.subscribe<string>(REMOVED, (id) => this.#stopJobs(id));
+    this.find = defineOwnerCall(options, "find-agent", async (tenant, key) => placedIn(tenant, key));
+    this.#send = defineOwnerCall(options, "answer", async (tenant, { key, event, afterSeq }) => {
+      if (placedIn(tenant, key) !== null) await sendOnce(tenant.rooms.find(key.roomId, null), event, afterSeq);
+      return null;
+    });
   }
 
-  /** Returns an agent with its room; null if the room does not have it any longer. */
-  async find(tenantId: string, { roomId, logId, agentType }: AgentKey): Promise<PlacedAgent | null> {
-    const tenant = await this.#options.directory.of(tenantId);
-    const room = tenant.rooms.get(roomId);
-    if (room?.channel.logId !== logId) return null;
-    const resource = tenant.resourceOf(room);
-    const agent = resource.agents.find((each) => each.agentType === agentType);
-    const seat = this.#seats.get(room)?.get(agentType);
-    return agent === undefined || seat === undefined ? null : { room, resource, agent, removed: seat.removal.signal };
+  async send(tenantId: string, key: AgentKey, event: AgentEvent, afterSeq: number): Promise<void> {
+    await this.#send(tenantId, { key, event, afterSeq });
+  }
+
+  async whileSeated<Result>(tenantId: string, key: AgentKey, run: (removed: AbortSignal) => Promise<Result>): Promise<Result> {
+    const removal = new AbortController();
+    this.#removals.set(removal, idOf(tenantId, key));
+    return run(removal.signal).finally(() => this.#removals.delete(removal));
   }
 
   /** Returns the state of each agent of a room. */
@@ -71,7 +81,7 @@ export class RoomAgents {
     this.#deleteStale(tenant).catch((error: unknown) => this.#warn(tenant, "deleting the progress of former agents failed", error));
     return () => {
       unwatch();
-      for (const room of rooms.list()) for (const { listener } of this.#seats.get(room)?.values() ?? []) listener.close();
+      for (const room of rooms.list()) for (const listener of this.#seats.get(room)?.values() ?? []) listener.close();
     };
   }
 
@@ -79,27 +89,23 @@ export class RoomAgents {
   #seat(tenant: TenantRooms, room: Room, { agents, updatedAt }: Pick<RoomResource, "agents" | "updatedAt">): void {
     const { store, now } = this.#options;
     const { tenantId, rooms } = tenant;
-    const seats = this.#seats.get(room) ?? new Map<string, Seat>();
+    const seats = this.#seats.get(room) ?? new Map<string, AgentListener>();
     if (seats.size + agents.length === 0) return;
     this.#seats.set(room, seats);
-    for (const [agentType, { listener, removal }] of seats) {
+    for (const [agentType, listener] of seats) {
       if (agents.some((agent) => agent.agentType === agentType)) continue;
       seats.delete(agentType);
       listener.close();
-      removal.abort();
-      store
-        .change(tenantId, listener.key, () => [deleteProgress(listener.key)])
-        .catch((error: unknown) => this.#warn(tenant, "deleting the progress of former agents failed", error));
+      this.#remove(tenantId, listener.key).catch((error: unknown) =>
+        this.#warn(tenant, "deleting the progress of former agents failed", error),
+      );
     }
     const since = updatedAt === undefined ? now() : Date.parse(updatedAt);
     const warn = (error: unknown) => this.#warn(tenant, "reading the events of a room for an agent failed", error);
     for (const { agentType, events: names } of agents) {
-      const seat = seats.get(agentType) ?? {
-        listener: new AgentListener({ tenantId, key: keyOf(room, agentType), rooms, room, store, warn }),
-        removal: new AbortController(),
-      };
-      seats.set(agentType, seat);
-      seat.listener.follow({ names, since });
+      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: keyOf(room, agentType), rooms, room, store, warn });
+      seats.set(agentType, listener);
+      listener.follow({ names, since });
     }
   }
 
@@ -107,15 +113,41 @@ export class RoomAgents {
   async #deleteStale({ tenantId, rooms }: TenantRooms): Promise<void> {
     const { store } = this.#options;
     const stored = await store.list(tenantId);
-    const lanes = rooms.list().flatMap((room) => [...(this.#seats.get(room)?.values() ?? [])].map(({ listener }) => laneOf(listener.key)));
+    const lanes = rooms.list().flatMap((room) => [...(this.#seats.get(room)?.values() ?? [])].map(({ key }) => laneOf(key)));
     const seated = new Set(lanes);
     const stale = stored.map((key) => ({ ...key, roomId: "" })).filter((key) => !seated.has(laneOf(key)));
-    await Promise.all(stale.map((key) => store.change(tenantId, key, () => [deleteProgress(key)])));
+    await Promise.all(stale.map((key) => this.#remove(tenantId, key)));
+  }
+
+  /** Stops the job of a former agent, on whichever gateway it runs, and deletes its progress. */
+  #remove(tenantId: string, key: AgentKey): Promise<void> {
+    const { gateways, store } = this.#options;
+    this.#stopJobs(idOf(tenantId, key));
+    void gateways.publish(REMOVED, idOf(tenantId, key));
+    return store.change(tenantId, key, () => [deleteProgress(key)]);
+  }
+
+  #stopJobs(agentId: string): void {
+    for (const [removal, id] of this.#removals) if (id === agentId) removal.abort();
   }
 
   #warn({ tenantId }: TenantRooms, message: string, error: unknown): void {
     this.#options.warn(tenantId, "", message, error);
   }
+}
+
+/** Returns an agent with its room; null if the room does not have it. */
+function placedIn(tenant: TenantRooms, { roomId, logId, agentType }: AgentKey): PlacedAgent | null {
+  const room = tenant.rooms.get(roomId);
+  if (room?.channel.logId !== logId) return null;
+  const resource = tenant.resourceOf(room);
+  const agent = resource.agents.find((each) => each.agentType === agentType);
+  return agent === undefined ? null : { resource, agent };
+}
+
+/** Identifies an agent among those of all tenants. */
+function idOf(tenantId: string, key: AgentKey): string {
+  return `${tenantId} ${laneOf(key)}`;
 }
 
 function keyOf({ id, channel }: Room, agentType: string): AgentKey {

@@ -95,7 +95,7 @@ export class OwnerCalls {
   }
 }
 
-/** Whether an error of the owner means that another gateway has the session, or will soon. */
-function isMoving(error: unknown): boolean {
+/** Whether an error of the owner means that another gateway is the owner, or will be soon. */
+export function isMoving(error: unknown): boolean {
   return error instanceof Elsewhere || error instanceof Unreachable || (error instanceof GatewayError && error.code === "SHUTTING_DOWN");
 }

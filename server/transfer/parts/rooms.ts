@@ -2,8 +2,6 @@ import { requirePermission } from "../../request/authorize.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { withGatewayErrors } from "../../rooms/room-errors.ts";
 import { settingsOf } from "../../rooms/room-record.ts";
-import { definitionOf } from "../../rooms/room-resource.ts";
-import { userOf } from "../../rooms/room-user.ts";
 import { listEntry, roomEventsEntry } from "../archive/archive-format.ts";
 import type { ArchivePart } from "./archive-part.ts";
 
@@ -12,28 +10,24 @@ export const rooms: ArchivePart<"rooms"> = {
   name: "rooms",
   keyOf: ({ id }) => id,
 
-  async export({ rooms: directory, configStore, tenantId, membership, tally, call }) {
+  async export({ rooms: transfer, configStore, tenantId, membership, tally, call }) {
     if (!(await configStore.mayHaveEntries())) return [];
-    const { rooms: live, logs } = await directory.of(tenantId);
-    const stored = live.list().filter((room) => !room.isInbox && room.definition.createdBy !== undefined);
-    const visible = stored.filter((room) => live.sees(userOf(membership), room)).map(definitionOf);
+    const { visible, hidden } = await transfer.list(membership);
     visible.sort((one, other) => (one.id < other.id ? -1 : 1));
     const at = { entry: listEntry("rooms") };
-    const hidden = stored.length - visible.length;
     if (hidden > 0) tally.warn(at, `Rooms that you may not see are not exported: ${hidden}. Seeing all of them requires room:manage.`);
-    for (const room of visible) await call("addRoomEvents", room.id, await logs.stored(room));
-    return visible.map(({ id, record, createdBy = "" }) => ({ id, ...settingsOf(record), createdBy }));
+    for (const room of visible) await call("addRoomEvents", room.id, await transfer.history(tenantId, room.id));
+    return visible.map(({ id, record }) => ({ id, ...settingsOf(record), createdBy: record.createdBy ?? "" }));
   },
 
-  async importer({ rooms: directory, tenantId, membership, catalogue, authorOf, call, knownEntries }) {
+  async importer({ rooms: transfer, tenantId, membership, catalogue, authorOf, call, knownEntries }) {
     // Loaded on demand, because they need the compiler of schemas.
-    const { RoomChanges } = await import("../../rooms/room-changes.ts");
+    const { importedRecord } = await import("../../rooms/room-changes.ts");
     const { settingsProblems } = await import("../../rooms/check-settings.ts");
     return async (room, { warn }) => {
       knownEntries.push(roomEventsEntry(room.id));
       requirePermission(membership, "room:create");
-      const tenant = await directory.of(tenantId);
-      if (tenant.rooms.get(room.id) !== undefined) return null;
+      if (await transfer.exists(tenantId, room.id)) return null;
       const details = settingsProblems(room);
       if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
       const { agents = [] } = room;
@@ -41,7 +35,10 @@ export const rooms: ArchivePart<"rooms"> = {
       if (agents.length > 0) warn(`The agents of the room "${room.id}" now act for you.`);
       const history = await call("roomEvents", room.id);
       if (history.length > 0) requirePermission(membership, "room:write");
-      return () => withGatewayErrors(() => new RoomChanges(tenant, membership, catalogue).import(room, authorOf(room.createdBy), history));
+      return async () => {
+        const record = importedRecord(room, authorOf(room.createdBy), { caller: membership, catalogue });
+        await withGatewayErrors(() => transfer.create(tenantId, { id: room.id, record, history }));
+      };
     };
   },
 };

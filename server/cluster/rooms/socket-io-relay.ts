@@ -1,0 +1,150 @@
+import { randomBytes } from "node:crypto";
+import {
+  Agent,
+  type ClientRequest,
+  type IncomingMessage,
+  type OutgoingHttpHeaders,
+  request as plainRequest,
+  type ServerResponse,
+} from "node:http";
+import { request as secureRequest } from "node:https";
+import type { Socket as TcpSocket } from "node:net";
+import { pipeline } from "node:stream";
+import type { Socket } from "socket.io";
+import { ConnectionTaken } from "../../../rooms/src/socket-io/host.ts";
+import { type Peer, Unreachable } from "../../foundation/gateways.ts";
+import type { RelayedClients, SocketIoPeers } from "../../socket-io/socket-io-peers.ts";
+import type { Cluster } from "../cluster.ts";
+import { OwnerSearch } from "../relay/owner-search.ts";
+import { SocketIoBridge } from "./socket-io-bridge.ts";
+
+/** Path on the peer port. */
+const PATH = "/relay/socket.io";
+/** Header with the IP address of the client. */
+const ADDRESS = "diminuendo-client-address";
+/** Headers that concern one connection, and are not passed on. */
+const OF_CONNECTION = new Set(["host", "connection", "keep-alive", "transfer-encoding", "expect"]);
+/** Finds the ID of the gateway in the `sid` of a URL. */
+const HOLDER = /[?&]sid=([0-9a-f-]{36})\./;
+
+/**
+ * Lets clients of Socket.IO use any gateway, in two steps. A connection stays at the gateway that has accepted it, which its `sid` names:
+ * other gateways pass its polls and its upgrade there. That gateway authenticates the client, and passes its packets to the owner of the
+ * tenant's rooms.
+ */
+export class SocketIoRelay implements SocketIoPeers {
+  readonly #cluster: Cluster;
+  readonly #search: OwnerSearch;
+  readonly #agent = new Agent({ keepAlive: true, timeout: 30_000 });
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#search = new OwnerSearch(cluster);
+  }
+
+  serve(clients: RelayedClients): void {
+    const addressOf = ({ headers }: IncomingMessage) => String(headers[ADDRESS] ?? "");
+    this.#cluster.peerServer.relay(PATH, {
+      request: (request, response) => clients.request(request, response, addressOf(request)),
+      upgrade: (request, socket, head) => clients.upgrade(request, socket as TcpSocket, head, addressOf(request)),
+    });
+  }
+
+  newConnectionId(): string {
+    return `${this.#cluster.id}.${randomBytes(15).toString("base64url")}`;
+  }
+
+  sync(): Promise<void> {
+    return this.#cluster.sync();
+  }
+
+  async forwardRequest(request: IncomingMessage, response: ServerResponse, address: string): Promise<boolean> {
+    const holder = await this.#holderOf(request);
+    if (holder === undefined) return false;
+    if (response.closed) return true;
+    const outgoing = this.#send(holder, request, address, {});
+    response.once("close", () => response.writableFinished || outgoing.destroy());
+    outgoing.on("error", () => (response.headersSent ? response.destroy() : response.writeHead(502, { connection: "close" }).end()));
+    outgoing.once("response", (answer) => {
+      response.writeHead(answer.statusCode ?? 502, passedHeaders(answer));
+      // A failure destroys the response, and the client reconnects.
+      pipeline(answer, response, () => undefined);
+    });
+    request.pipe(outgoing);
+    return true;
+  }
+
+  async forwardUpgrade(request: IncomingMessage, socket: TcpSocket, head: Buffer, address: string): Promise<boolean> {
+    const holder = await this.#holderOf(request);
+    if (holder === undefined) return false;
+    if (socket.destroyed) return true;
+    const outgoing = this.#send(holder, request, address, { connection: "upgrade" });
+    socket.once("close", () => outgoing.destroy());
+    // The client continues to poll if its upgrade fails.
+    outgoing.on("error", () => socket.destroy());
+    outgoing.once("response", (answer) => socket.end(`${statusLine(answer)}connection: close\r\n\r\n`, () => socket.destroy()));
+    outgoing.once("upgrade", (answer, upstream: TcpSocket, early) => {
+      const headers = Object.entries(answer.headers).map(([name, value]) => `${name}: ${value}\r\n`);
+      const cancel = this.#search.whenGone(holder.id, () => upstream.destroy());
+      socket.write(Buffer.concat([Buffer.from(`${statusLine(answer)}${headers.join("")}\r\n`), early]));
+      upstream.setTimeout(0).write(head);
+      pipeline(socket, upstream, () => undefined);
+      pipeline(upstream, socket, () => {
+        cancel();
+        socket.destroy();
+        upstream.destroy();
+      });
+    });
+    outgoing.end();
+    return true;
+  }
+
+  atOwner<Result>({ conn, handshake }: Socket, address: string, here: () => Promise<Result>): Promise<Result> {
+    const { authorization } = handshake.headers;
+    const headers = { ...this.#cluster.peerServer.headers, [ADDRESS]: address, ...(authorization !== undefined && { authorization }) };
+    return this.#search.follow(here, async (owner, patienceMs) => {
+      const url = urlAt(owner, handshake.url);
+      url.searchParams.set("transport", "websocket");
+      url.searchParams.delete("b64");
+      const bridge = await this.#search
+        .whileAlive(owner, patienceMs, (signal) => SocketIoBridge.open(conn, url, headers, signal))
+        .catch((cause: unknown) => Promise.reject(new Unreachable(`The gateway ${owner.id} accepts no client of Socket.IO.`, { cause })));
+      throw new ConnectionTaken((auth) => bridge.serve(auth).finally(this.#search.whenGone(owner.id, () => bridge.cut())));
+    });
+  }
+
+  /** Returns the other gateway that has the connection of a request; undefined if there is none. */
+  async #holderOf({ url = "" }: IncomingMessage): Promise<Peer | undefined> {
+    const id = HOLDER.exec(url)?.[1];
+    if (id === undefined || id === this.#cluster.id) return undefined;
+    const find = () => this.#cluster.others.find((peer) => peer.id === id);
+    // It may have joined only now.
+    return find() ?? (await this.#cluster.sync().then(find));
+  }
+
+  #send(holder: Peer, request: IncomingMessage, address: string, more: OutgoingHttpHeaders): ClientRequest {
+    const url = urlAt(holder, request.url ?? "");
+    const headers = { ...passedHeaders(request), ...more, ...this.#cluster.peerServer.headers, [ADDRESS]: address };
+    const options = { method: request.method ?? "GET", headers };
+    const outgoing = url.protocol === "https:" ? secureRequest(url, options) : plainRequest(url, { ...options, agent: this.#agent });
+    return outgoing.once(
+      "close",
+      this.#search.whenGone(holder.id, () => outgoing.destroy(new Unreachable(`The gateway ${holder.id} is gone.`))),
+    );
+  }
+}
+
+/** Returns the URL at another gateway for that of a client. Only its query is kept, so that no other path of the peer port can be reached. */
+function urlAt({ address }: Peer, clientUrl: string): URL {
+  const url = new URL(PATH, address);
+  url.search = /\?.*/.exec(clientUrl)?.[0] ?? "";
+  return url;
+}
+
+function passedHeaders({ headers }: IncomingMessage): OutgoingHttpHeaders {
+  return Object.fromEntries(Object.entries(headers).filter(([name]) => !OF_CONNECTION.has(name)));
+}
+
+function statusLine({ statusCode, statusMessage }: IncomingMessage): string {
+  return `HTTP/1.1 ${statusCode} ${statusMessage}\r\n`;
+}

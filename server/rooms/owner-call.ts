@@ -1,0 +1,60 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { RoomError, type RoomErrorCode } from "../../rooms/src/core/room-error.ts";
+import { Elsewhere, type Gateways, Unreachable } from "../foundation/gateways.ts";
+import { isMoving } from "../sessions/owners/owner-calls.ts";
+import type { RoomDirectory } from "./room-directory.ts";
+import type { TenantRooms } from "./tenant-rooms.ts";
+
+/**
+ * Runs at the gateway that owns the rooms of a tenant.
+ *
+ * @throws RoomError
+ * @throws GatewayError
+ * @throws Unreachable if the owner does not answer, and no other gateway takes over in time
+ */
+export type OwnerCall<Request, Result> = (tenantId: string, request: Request) => Promise<Result>;
+
+type Outcome<Result> = { readonly result: Result } | { readonly code: RoomErrorCode; readonly message: string };
+
+/** Delay before the owner is looked for again, in ms, and the number of attempts. They outlast a takeover. */
+const RETRY_MS = 250;
+const ATTEMPTS = 120;
+
+/**
+ * Defines a function for work in the background, which may run on any gateway. Request and result must be JSON.
+ *
+ * @param run is called again if an owner does not answer, and so has to be idempotent
+ */
+export function defineOwnerCall<Request, Result>(
+  { gateways, directory }: { readonly gateways: Gateways; readonly directory: Pick<RoomDirectory, "use"> },
+  name: string,
+  run: (tenant: TenantRooms, request: Request) => Promise<Result>,
+): OwnerCall<Request, Result> {
+  const here = async ({ tenantId, request }: { tenantId: string; request: Request }): Promise<Outcome<Result>> => {
+    try {
+      return { result: await directory.use(tenantId, (tenant) => run(tenant, request)) };
+    } catch (error) {
+      if (!(error instanceof RoomError)) throw error;
+      return { code: error.code, message: error.message };
+    }
+  };
+  const call = async (request: Parameters<typeof here>[0]): Promise<Outcome<Result>> => {
+    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+      const found = await here(request).catch((error: unknown) => (error instanceof Elsewhere ? error : Promise.reject(error)));
+      if (!(found instanceof Elsewhere)) return found;
+      try {
+        return await gateways.call(found.owner, `rooms.${name}`, request);
+      } catch (error) {
+        if (!isMoving(error)) throw error;
+      }
+      await delay(RETRY_MS);
+    }
+    throw new Unreachable("The gateway that owns the rooms does not answer.");
+  };
+  gateways.serve(`rooms.${name}`, here);
+  return async (tenantId, request) => {
+    const outcome = await call({ tenantId, request });
+    if ("code" in outcome) throw new RoomError(outcome.code, outcome.message);
+    return outcome.result;
+  };
+}
