@@ -13,7 +13,7 @@ export interface SessionKey {
 /**
  * Runs on the gateway that owns a session.
  *
- * @throws GatewayError SESSION_NOT_FOUND; SHUTTING_DOWN if the owner does not answer, and no other gateway takes over in time
+ * @throws GatewayError SESSION_NOT_FOUND; OWNER_UNAVAILABLE if the owner does not answer, and no other gateway takes over in time
  * @throws the reason of the signal
  */
 export type SessionOperation<Request, Result> = (request: SessionKey & Request, signal?: AbortSignal) => Promise<Result>;
@@ -91,7 +91,7 @@ export class OwnerCalls {
       }
       await delay(RETRY_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
     }
-    throw new GatewayError("SHUTTING_DOWN", "The gateway that has the session does not answer. Retry later.", { sessionId });
+    throw new GatewayError("OWNER_UNAVAILABLE", "The gateway that has the session does not answer. Retry later.", { sessionId });
   }
 }
 
