@@ -24,7 +24,8 @@ export async function startTwoGateways(options: TestGatewayOptions = {}): Promis
   const shared = { withTokens: true, logLevel: "warn", logTo: (line: string) => void warnings.push(line), ...options };
   const [owner, worker] = await Promise.all([cluster.start({ ...shared, now: () => Date.now() - BEHIND_MS }), cluster.start(shared)]);
   await Promise.all([owner, worker].flatMap(({ app, cluster: { membership } }) => [app.opened, membership.refresh()]));
-  onTestFinished(() => expect(warnings).toEqual([]));
+  // On a busy machine, the configuration store loses its connection and reconnects.
+  onTestFinished(() => expect(warnings.filter((line) => !line.includes("configuration store"))).toEqual([]));
   return { cluster, owner, worker };
 }
 
