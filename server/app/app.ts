@@ -54,7 +54,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const [core, { createTransports }] = await Promise.all([openCore({ ...options, metrics, now }), import("./transports.ts")]);
   const parts = createSessionParts(core);
   const services = createServices(core, parts);
-  const tenants = createTenants(core, parts, services);
+  const tenants = await createTenants(core, parts, services);
   const gateways = await createGatewayParts(core, parts, services, { port: listener.address.port, doors: (): Transports => transports });
   const transports = await createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
   await parts.uploads.removeIncoming();

@@ -171,7 +171,6 @@ export function createServices(core: Core, parts: SessionParts): Services {
     store: configStore,
     gate: core.gate,
     embedding: config.embedding,
-    isCluster: core.gateways.isCluster,
     onFault: observer.fault,
     warn,
   });
@@ -193,7 +192,16 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const memberChanges = core.gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
-  const autoJoin = new AutoJoin({ storage, members, index: memberships, roles, changes: memberChanges, onJoined, now });
+  const autoJoin = new AutoJoin({
+    storage,
+    gateways: core.gateways,
+    members,
+    index: memberships,
+    roles,
+    changes: memberChanges,
+    onJoined,
+    now,
+  });
   const rooms = createRooms(core, parts, { members, configStore });
   const automations = createAutomations(core, parts, { jobs, readers, members, background, agentTurns }, secrets);
   return {

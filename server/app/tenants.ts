@@ -1,6 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { onAllGateways } from "../foundation/on-all-gateways.ts";
 import type { TenantPart } from "../platform/tenant-gate.ts";
 import { FlagStore } from "../tenants/flag-store.ts";
 import { FlagsOperations } from "../tenants/flags-operations.ts";
@@ -17,14 +18,13 @@ import type { SessionParts } from "./session-parts.ts";
 export interface Tenants {
   readonly operations: TenantsOperations;
   readonly flags: FlagsOperations;
-  readonly lifecycle: TenantLifecycle;
   readonly purges: Purges;
 }
 
 /** Time for which stopping a tenant waits for requests that are being handled, in ms. */
 const REQUESTS_MS = 30_000;
 
-export function createTenants(core: Core, parts: SessionParts, services: Services): Tenants {
+export async function createTenants(core: Core, parts: SessionParts, services: Services): Promise<Tenants> {
   const { storage, gate, gateways, config, now } = core;
   const { warn } = core.observer;
   const { directory, broadcaster } = parts;
@@ -34,17 +34,27 @@ export function createTenants(core: Core, parts: SessionParts, services: Service
     (await directory.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 0;
   const data = new TenantData({ storage, platform, index, isMember });
   const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => allParts(core, parts, services, data), now, warn });
-  const steps = () => purgeSteps(core, parts, services, data);
+  const lastSteps: PurgeStep[] = [];
+  const steps = purgeSteps(core, parts, services, data, lastSteps);
   const purges = new Purges({ platform, gateways, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, warn });
   const flags = new FlagStore(platform);
   const hasAccounts = config.builtinIdentity !== null;
   const shared = { platform, store, lifecycle, purges, flags, operators, invitations, hasAccounts, now };
-  return {
+  const tenants = {
     operations: new TenantsOperations({ ...shared, sessions: directory }),
     flags: new FlagsOperations({ store: flags, changes: gateways.queue("flags"), broadcaster, tenants: () => directory.tenants(), now }),
-    lifecycle,
     purges,
   };
+  if (core.cluster === null) return tenants;
+  const { joinTenants } = await import("../cluster/tenants/join-tenants.ts");
+  const { access, roleChanges, apiKeys, companies } = services;
+  const onProviders = (tenantId: string) => {
+    companies.changed(tenantId);
+    core.identity?.companiesChanged();
+  };
+  const ofPeople = { access, members, roleChanges, apiKeys: apiKeys.directory, budgets: parts.budgets, onProviders };
+  lastSteps.push(await joinTenants(core.cluster, { ...ofPeople, ...tenants, layout: storage.layout, gate, lifecycle, warn }));
+  return tenants;
 }
 
 /** Returns the parts of the gateway in the order in which they stop: first what starts work, last what stores its results. */
@@ -90,15 +100,28 @@ function allParts({ gate, identity }: Core, { directory, eventLog }: SessionPart
   ];
 }
 
-/** Returns the steps of a purge. The registry is removed late, because earlier steps read from it what there is. */
-function purgeSteps(core: Core, { directory }: SessionParts, { apiKeys, configStore, companies }: Services, data: TenantData): PurgeStep[] {
-  const { gate, storage, podium, identity, config } = core;
-  return [
-    { name: "journal", run: (tenantId) => data.removeCommits(tenantId) },
+/** Returns a function that lists the steps of a purge. The registry is removed late, because earlier steps read from it what there is. */
+function purgeSteps(
+  core: Core,
+  { directory }: SessionParts,
+  services: Services,
+  data: TenantData,
+  last: readonly PurgeStep[],
+): () => PurgeStep[] {
+  const { gate, gateways, storage, podium, identity, config } = core;
+  const { apiKeys, configStore, companies } = services;
+  const removeCommits = onAllGateways(gateways, "purge.journal", (tenantId: string) => data.removeCommits(tenantId));
+  const forget = onAllGateways(gateways, "purge.memory", async (tenantId: string) => {
+    companies.changed(tenantId);
+    await directory.forgetTenant(tenantId);
+    await apiKeys.directory.forgetOwner(tenantId);
+  });
+  return () => [
+    { name: "journal", run: removeCommits },
     {
       name: "sessions",
       async run(tenantId) {
-        await directory.forgetTenant(tenantId);
+        await forget(tenantId);
         await data.removeSessions(tenantId, async (sessionId) => podium?.records.releaseSession(sessionId));
       },
     },
@@ -115,17 +138,23 @@ function purgeSteps(core: Core, { directory }: SessionParts, { apiKeys, configSt
       name: "keys",
       async run(tenantId) {
         await apiKeys.files.removeTenant(tenantId);
-        await apiKeys.directory.forgetOwner(tenantId);
+        await forget(tenantId);
       },
     },
     {
       name: "accounts",
       async run(tenantId) {
-        companies.changed(tenantId);
         await identity?.erase(await data.exclusiveMembers(tenantId, config.operators ?? []));
       },
     },
-    { name: "registry", run: (tenantId) => data.removeFolder(tenantId) },
+    {
+      name: "registry",
+      async run(tenantId) {
+        await core.cluster?.dropTenant(tenantId);
+        await data.removeFolder(tenantId);
+      },
+    },
     { name: "platform", run: (tenantId) => data.removePlatformRows(tenantId) },
+    ...last,
   ];
 }

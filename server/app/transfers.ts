@@ -13,12 +13,27 @@ export interface Transfers {
 
 /** Creates the endpoints of exports and imports, and defines their jobs. */
 export function createTransfers(
-  { storage, gateways, catalogue, gate, now }: Core,
+  { storage, catalogue, gate, gateways, cluster, now }: Core,
   { uploads, directory, broadcaster }: SessionParts,
   { jobs, automations, ...stores }: Pick<Services, "jobs" | "automations" | "configStore" | "members" | "roles" | "rooms" | "skills">,
 ): Transfers {
-  const rooms = new RoomTransfer(gateways, stores.rooms);
-  const services = { ...stores, rooms, storage, catalogue, uploads, directory, broadcaster, automations: automations.stores, now };
+  const sessionStore = async () =>
+    cluster === null
+      ? new (await import("../transfer/session-store.ts")).LocalSessionStore(storage)
+      : new (await import("../cluster/tenants/shared-session-store.ts")).SharedSessionStore(storage.layout, cluster.logs);
+  const services = {
+    ...stores,
+    rooms: new RoomTransfer(gateways, stores.rooms),
+    storage,
+    gateways,
+    sessionStore,
+    catalogue,
+    uploads,
+    directory,
+    broadcaster,
+    automations: automations.stores,
+    now,
+  };
   const transfers = new TransferJobs(services);
   jobs.defineJob(transfers.exporting);
   jobs.defineJob(transfers.importing);

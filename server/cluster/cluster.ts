@@ -268,6 +268,11 @@ export class Cluster implements Gateways {
     await this.#snapshots.trim();
     await this.adoption.removeLapsed();
     await this.database.query(FORGET_OLD);
+    await this.removeIncomingOfGone();
+  }
+
+  /** Removes the files that gateways were receiving when they ended. */
+  async removeIncomingOfGone(): Promise<void> {
     const incoming = dirname(this.storage.layout.incoming);
     for (const id of (await readdir(incoming).catch(nullIfMissing)) ?? []) if (await this.isGone(id)) await removeTree(join(incoming, id));
   }

@@ -1,4 +1,5 @@
 import { type Gateways, Unreachable } from "../foundation/gateways.ts";
+import { onAllGateways } from "../foundation/on-all-gateways.ts";
 import type { OperatorAuthority } from "../platform/operator-authority.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
@@ -9,21 +10,20 @@ import type { KeyRotation, Rotated } from "./key-rotation.ts";
 
 export interface TenantsRotationOptions {
   readonly rotation: KeyRotation;
-  readonly gateways: Pick<Gateways, "others" | "serve" | "call">;
+  readonly gateways: Pick<Gateways, "others" | "serve" | "call" | "isGone">;
   readonly storage: Pick<Storage, "transact">;
   readonly operators: Pick<OperatorAuthority, "includes">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
 }
 
-const CURRENT_KEY = "credentials.current-key";
-
 /** Rotates the encryption key of several tenants, and records it in their journals. */
 export class TenantsRotation {
   readonly #options: TenantsRotationOptions;
+  readonly #requireKeyAtAll: (keyId: string) => Promise<void>;
 
   constructor(options: TenantsRotationOptions) {
     this.#options = options;
-    options.gateways.serve(CURRENT_KEY, () => options.rotation.currentKeyId());
+    this.#requireKeyAtAll = onAllGateways(options.gateways, "credentials.require-key", (keyId: string) => this.#requireKey(keyId));
   }
 
   /** Returns all tenants, including suspended and archived ones, for an operator. @throws GatewayError FORBIDDEN for anybody else */
@@ -40,7 +40,9 @@ export class TenantsRotation {
   async rotate(tenantIds: readonly string[], origin: Origin, signal: AbortSignal): Promise<Rotated & { readonly keyId: string }> {
     const { rotation, sessions, storage } = this.#options;
     const keyId = await rotation.currentKeyId();
-    await this.#requireSameKey(keyId, signal);
+    await this.#requireKeyAtAll(keyId).catch((error: unknown) => {
+      throw error instanceof Unreachable ? new GatewayError("CONFLICT", "Another gateway does not respond. Retry later.") : error;
+    });
     const results: Rotated[] = [];
     for (const tenantId of tenantIds) {
       if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
@@ -58,15 +60,10 @@ export class TenantsRotation {
   }
 
   /** A gateway with another current key may be unable to read the rotated secrets, and would store new ones with its own key. */
-  async #requireSameKey(keyId: string, signal: AbortSignal): Promise<void> {
-    const { gateways } = this.#options;
-    for (const peer of gateways.others) {
-      const other = await gateways.call<string>(peer, CURRENT_KEY, null, signal).catch((error: unknown) => {
-        throw error instanceof Unreachable ? new GatewayError("CONFLICT", "Another gateway does not respond. Retry later.") : error;
-      });
-      if (other === keyId) continue;
-      const advice = "Give all gateways the same ENCRYPTION_KEYS first.";
-      throw new GatewayError("CONFLICT", `Gateways encrypt with different keys, "${keyId}" and "${other}". ${advice}`);
-    }
+  async #requireKey(keyId: string): Promise<void> {
+    const own = await this.#options.rotation.currentKeyId();
+    if (own === keyId) return;
+    const advice = "Give all gateways the same ENCRYPTION_KEYS first.";
+    throw new GatewayError("CONFLICT", `Gateways encrypt with different keys, "${keyId}" and "${own}". ${advice}`);
   }
 }

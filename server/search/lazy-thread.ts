@@ -1,4 +1,5 @@
 import { StorageError } from "../../log/storage-error.ts";
+import type { Folders } from "../storage/layout.ts";
 import { type Calls, type FaultListener, ThreadClient } from "../storage/thread-client.ts";
 
 /** Time without calls after which a thread ends, in ms. */
@@ -12,7 +13,7 @@ export class LazyThread<C extends Calls<C>> {
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  constructor(module: URL, root: string, onFault: FaultListener) {
+  constructor(module: URL, root: Folders, onFault: FaultListener) {
     this.#start = () => new ThreadClient<C>(module, { root, databases: 0 }, onFault);
   }
 

@@ -13,7 +13,6 @@ export interface SearchServiceOptions extends Omit<SourcesOptions, "storage"> {
   readonly storage: Storage;
   readonly gate: Pick<TenantGate, "isActive" | "check">;
   readonly embedding: EmbeddingConfig | null;
-  readonly isCluster: boolean;
   readonly onFault: FaultListener;
 }
 
@@ -42,13 +41,12 @@ export class SearchService implements TenantPart {
 
   constructor(options: SearchServiceOptions) {
     const { storage, gate, embedding, onFault, warn } = options;
-    const { root } = storage.layout;
+    const root = storage.layout.folders;
     this.#options = options;
     this.#queries = new LazyThread<QueryCalls>(new URL("./index/query.worker.ts", import.meta.url), root, onFault);
     this.#indexing = {
       storage,
       thread: new LazyThread<IndexCalls>(new URL("./index/index.worker.ts", import.meta.url), root, onFault),
-      isCluster: options.isCluster,
       sources: new Sources(options),
       model: embedding === null ? null : new EmbeddingModel(embedding),
       warn,

@@ -12,8 +12,6 @@ export interface TenantIndexerOptions {
   readonly storage: Pick<Storage, "layout" | "query" | "transact" | "applyJournal">;
   readonly thread: LazyThread<IndexCalls>;
   readonly sources: Pick<Sources, "load">;
-  /** Whether other gateways have indexes of their own. The registry, which all share, then does not tell how far this one is. */
-  readonly isCluster: boolean;
   /** Null if none is configured. */
   readonly model: EmbeddingModel | null;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
@@ -71,7 +69,7 @@ export class TenantIndexer {
   async resume(): Promise<void> {
     if (!this.#exists) return;
     const { newest, indexed } = await this.#state();
-    if (this.#options.isCluster || indexed !== newest) this.schedule();
+    if (this.#isOneOfMany || indexed !== newest) this.schedule();
   }
 
   /** Updates the index for a search. Waits only briefly. Returns whether it has everything that was committed before the call. */
@@ -103,6 +101,11 @@ export class TenantIndexer {
 
   get #isStopped(): boolean {
     return this.#stopped.signal.aborted;
+  }
+
+  /** Whether other gateways have indexes of their own. The registry, which all share, then does not tell how far this one is. */
+  get #isOneOfMany(): boolean {
+    return this.#options.storage.layout.hasCopies;
   }
 
   get #exists(): boolean {
@@ -147,7 +150,7 @@ export class TenantIndexer {
       }
       const isNews = result.isSettled && (this.#reached?.isSettled !== true || this.#reached.sequence !== result.sequence);
       this.#reached = result;
-      if (isNews && !this.#options.isCluster)
+      if (isNews && !this.#isOneOfMany)
         await storage.transact({ kind: "registry", tenantId }, [{ sql: NOTE_INDEXED, params: [result.sequence] }]);
       return;
     }

@@ -60,9 +60,14 @@ export class Layout {
     return join(this.tenant(tenantId), "rooms.parked.journal");
   }
 
+  /** In a cluster: folder of the search indexes. It is beside the copies, which each start deletes, because embedding costs money. */
+  get searchIndexes(): string {
+    return join(this.root, "..", "search");
+  }
+
   /** Search index of a tenant. It can be rebuilt from the other data. */
   searchIndex(tenantId: string): string {
-    return join(this.tenant(tenantId), "search.db");
+    return this.hasCopies ? join(this.searchIndexes, `${tenantId}.db`) : join(this.tenant(tenantId), "search.db");
   }
 
   /** Folder for files about API keys that belong to no tenant. */
@@ -121,6 +126,11 @@ export class Layout {
   /** Folder with the database of a session. It differs from `session` only in a cluster. */
   sessionData(sessionId: string): string {
     return join(this.root, "sessions", sessionId);
+  }
+
+  /** All folders of a session. */
+  foldersOf(sessionId: string): string[] {
+    return [...new Set([this.session(sessionId), this.sessionData(sessionId)])];
   }
 
   sessionDatabase(sessionId: string): string {

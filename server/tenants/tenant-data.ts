@@ -81,12 +81,13 @@ export class TenantData {
     return exclusive;
   }
 
-  /** Removes the folder of a tenant with its registry, which nothing can create again afterwards. */
+  /** Removes the folders of a tenant with its registry, which nothing can create again afterwards. */
   async removeFolder(tenantId: string): Promise<void> {
     const { storage } = this.#options;
     storage.seal(tenantId);
     await this.close(tenantId, []);
     await removeTree(storage.layout.tenant(tenantId));
+    await removeTree(storage.layout.tenantFiles(tenantId));
   }
 
   /** Removes the rows of `platform.db` about a tenant, and what its files hold of earlier rows. */

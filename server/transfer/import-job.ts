@@ -1,7 +1,6 @@
 import { ERROR_CODES } from "../../generated/gateway/error-codes.ts";
 import type { ImportReport } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../request/gateway-error.ts";
-import { Layout } from "../storage/layout.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import type { Statement } from "../storage/requests.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
@@ -25,16 +24,16 @@ const LISTED_SESSIONS = 100;
 
 /** Imports a file. A dry run does the same work, and then discards it. A further attempt skips what is there already. */
 export async function runImport(input: ImportInput, run: TransferRun): Promise<Statement[]> {
-  const { storage, uploads, tenantId, job, membership, folder, tally, progress, now } = run;
+  const { uploads, tenantId, job, membership, staging, tally, progress, now } = run;
   const { by, fileId, agentType, copyExisting } = input;
-  await removeUnregistered(storage, tenantId);
+  await removeUnregistered(run, tenantId);
   const file = await uploads.find(tenantId, fileId, importReader(membership));
   if (file === null) throw new TransferError("The file was deleted. Upload it again.");
   requireImporting(membership, file);
   const items = await ImportedItems.read(run);
   const keepsAuthors = membership.may("tenant:admin");
   const request = {
-    ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folder },
+    ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folders: staging.folders },
     ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
     next: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
   };
@@ -45,7 +44,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
       const authorOf = (userId: string) => (keepsAuthors ? userId : by.userId);
       const context: ImportContext = { ...run, ...input, call, authorOf, sessions: new Map(), projects: new Set(), knownEntries: [] };
       const sessionIds = await importSessions(context, items, shared).catch(async (error: unknown) => {
-        await removeUnregistered(storage, tenantId);
+        await removeUnregistered(run, tenantId);
         throw error;
       });
       for (const [index, part] of PARTS.entries()) {
@@ -64,7 +63,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
 
 /** Returns the IDs of the first sessions that were imported. @param shared the request for a second thread; null for none */
 async function importSessions(context: ImportContext, items: ImportedItems, shared: ImportRequest | null): Promise<string[]> {
-  const { call, tally, dryRun, by, folder, signal, progress } = context;
+  const { call, tally, dryRun, by, staging, signal, progress } = context;
   const imported: string[] = [];
   const agentTypes = new Set<string>();
   let reached = 0;
@@ -72,7 +71,7 @@ async function importSessions(context: ImportContext, items: ImportedItems, shar
     signal.throwIfAborted();
     const records = sessions.flatMap(({ record }) => record ?? []);
     if (!dryRun) await placeSessions(records, context, items, by.origin);
-    else for (const { id } of records) await removeTree(new Layout(folder).session(id));
+    else for (const { id } of records) for (const path of staging.foldersOf(id)) await removeTree(path);
     for (const { originalId, id, record } of sessions) {
       const isImported = record !== null || items.earlier("sessions").has(id);
       tally.count("sessions", isImported ? "done" : "existing");

@@ -3,10 +3,12 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { StorageError } from "../../log/storage-error.ts";
+import { Elsewhere } from "../foundation/gateways.ts";
 import { type JobContext, type JobDefinition, JobError, LaterError } from "../jobs/job.ts";
 import { currentOrigin } from "../request/current-origin.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { safeMessage } from "../security/error-message.ts";
+import { Layout } from "../storage/layout.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import type { Statement } from "../storage/requests.ts";
 import { Tally } from "./tally.ts";
@@ -18,10 +20,12 @@ import { type Direction, type ExportInput, endTransfer, type ImportInput, JOB_TY
 const TIME_LIMIT_MS = 12 * 60 * 60 * 1000;
 /** Delay before a job checks again whether the one that runs has ended, in ms. */
 const WAIT_MS = 1000;
+/** Held by the gateway that runs an import. */
+const IMPORTING = { key: "import/sessions", tenantId: "" };
 
 /**
- * The jobs of exports and imports. The gateway runs one of each at a time: each takes a processor, and imports compete for the IDs of
- * sessions. Their code is loaded on first use.
+ * The jobs of exports and imports. A gateway runs one of each at a time, because each takes a processor. All gateways together run one
+ * import, because imports compete for the IDs of sessions. Their code is loaded on first use.
  */
 export class TransferJobs {
   readonly #services: TransferServices;
@@ -41,7 +45,7 @@ export class TransferJobs {
 
   /** Removes the folders of sessions that a killed import of a tenant has not added. */
   async purge(tenantId: string): Promise<void> {
-    await (await import("./session-placement.ts")).removeUnregistered(this.#services.storage, tenantId);
+    await (await import("./session-placement.ts")).removeUnregistered(this.#services, tenantId);
   }
 
   #define<Input extends ExportInput | ImportInput>(
@@ -49,12 +53,23 @@ export class TransferJobs {
     work: (input: Input, run: TransferRun) => Promise<Statement[]>,
   ): JobDefinition<Input> {
     const run = async (input: Input, context: JobContext) => {
-      if (this.#running.has(direction)) throw new LaterError(this.#services.now() + WAIT_MS, `Waiting for another ${direction}`);
-      const attempt = this.#attempt(direction, input, context, (prepared) => work(input, prepared));
+      if (this.#running.has(direction)) throw this.#later(direction);
+      const begin = () => this.#attempt(direction, input, context, (prepared) => work(input, prepared));
+      const attempt = direction === "import" ? this.#asOnlyImport(begin) : begin();
       this.#running.set(direction, { tenantId: context.tenantId, ended: Promise.allSettled([attempt]) });
       return attempt.finally(() => this.#running.delete(direction));
     };
     return { type: JOB_TYPES[direction], timeLimit: TIME_LIMIT_MS, run };
+  }
+
+  #later(direction: Direction): LaterError {
+    return new LaterError(this.#services.now() + WAIT_MS, `Waiting for another ${direction}`);
+  }
+
+  async #asOnlyImport(run: () => Promise<Statement[]>): Promise<Statement[]> {
+    const { gateways } = this.#services;
+    await gateways.claim(IMPORTING).catch((error: unknown) => Promise.reject(error instanceof Elsewhere ? this.#later("import") : error));
+    return run().finally(() => gateways.release(IMPORTING.key));
   }
 
   async #attempt(
@@ -65,14 +80,14 @@ export class TransferJobs {
   ): Promise<Statement[]> {
     const { storage, members, directory } = this.#services;
     const { tenantId, job } = context;
-    // The next start empties `incoming`.
-    const folder = join(storage.layout.incoming, randomUUID());
+    const staging = stagingIn(storage.layout);
+    const folder = staging.files;
     const tally = new Tally();
     try {
       await directory.openTenant(tenantId);
       const membership = accessOf(by, await members.current(tenantId, by.userId));
       await mkdir(folder, { recursive: true });
-      const run = { ...this.#services, ...context, membership, folder, tally, root: storage.layout.root, limits: LIMITS };
+      const run = { ...this.#services, ...context, membership, folder, staging, tally, root: storage.layout.folders, limits: LIMITS };
       return await currentOrigin.run(by.origin, () => work(run));
     } catch (error) {
       if (error instanceof StorageError && error.failure === "full") throw new JobError("The disk of the gateway is almost full.");
@@ -80,7 +95,14 @@ export class TransferJobs {
       // Another attempt would end the same way, so the job is done.
       return endTransfer({ direction, id: job.id, origin: by.origin }, { error: safeMessage(error.message) }, tally.findings.problems);
     } finally {
-      await removeTree(folder);
+      for (const path of new Set([staging.root, folder])) await removeTree(path);
     }
   }
+}
+
+/** Returns the layout of new folders, which are removed after a kill. The shared folder of a cluster must not get databases. */
+function stagingIn({ root, incoming, hasCopies }: Layout): Layout {
+  const name = randomUUID();
+  const folder = join(incoming, name);
+  return new Layout(hasCopies ? { root: join(root, "incoming", name), shared: { root: folder, gatewayId: "" } } : folder);
 }

@@ -1,6 +1,7 @@
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Automations } from "../automations/automations.ts";
 import type { ConfigStore } from "../configuration/config-store.ts";
+import type { Gateways } from "../foundation/gateways.ts";
 import type { JobContext } from "../jobs/job.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import type { RoleStore } from "../people/roles/role-store.ts";
@@ -9,13 +10,18 @@ import type { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { Broadcaster } from "../sessions/log/broadcaster.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
+import type { Layout } from "../storage/layout.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { Uploads } from "../uploads/uploads.ts";
 import type { ArchiveThreadOptions } from "./archive/archive-thread.ts";
+import type { SessionStore } from "./session-store.ts";
 
 /** The parts of the gateway that exports read and imports write. */
 export interface TransferServices {
   readonly storage: Storage;
+  readonly gateways: Pick<Gateways, "claim" | "release">;
+  /** Loads its code on first use. */
+  readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant">;
@@ -36,4 +42,6 @@ export interface TransferRun extends TransferServices, JobContext, ArchiveThread
   readonly membership: Membership;
   /** An empty folder, which is removed afterwards. */
   readonly folder: string;
+  /** Layout of `folder`, in which imported sessions wait until they are added. In a cluster, their databases are on the local disk. */
+  readonly staging: Layout;
 }

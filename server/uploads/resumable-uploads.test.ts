@@ -1,21 +1,10 @@
-import { request } from "node:http";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { namesIn } from "../foundation/missing-files.ts";
 import { Layout } from "../storage/layout.ts";
 import { until } from "../testing/concordance-process.ts";
-import { ADA, BYTES_TYPE, FilesUser, hashOf, metadata, startFilesGateway } from "./testing/files-gateway.ts";
+import { BYTES_TYPE, beginAppending, FilesUser, hashOf, metadata, startFilesGateway } from "./testing/files-gateway.ts";
 import { readMetadata } from "./tus-protocol.ts";
-
-/** Sends the beginning of a body, and waits until the gateway has it. */
-async function beginAppending(user: FilesUser, id: string, offset: number, content: string) {
-  const headers = { authorization: `Bearer ${ADA}`, ...BYTES_TYPE, "upload-offset": offset };
-  const sending = request(`${user.url}/api/v1/uploads/${id}`, { method: "PATCH", headers }).on("error", () => undefined);
-  const status = new Promise((resolve) => sending.once("response", ({ statusCode }) => resolve(statusCode)));
-  sending.write(content);
-  await until("the bytes have arrived", async () => (await user.offset(id)) === offset + content.length);
-  return { sending, status };
-}
 
 test("bytes of a lost connection stay, and a new request takes over from one that hangs", async () => {
   const { ada } = await startFilesGateway();

@@ -34,9 +34,7 @@ export interface MemberDirectoryOptions {
   warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
 
-/** Query for rows of members. */
-export const SELECT_MEMBERS =
-  "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
+const SELECT = "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
 
 /**
  * Members of all tenants. Each active member has one shared object, held by weak reference: it exists while a connection, a stream or a
@@ -78,16 +76,14 @@ export class MemberDirectory {
   list(tenantId: string): Promise<MemberRow[]> {
     return this.#options.storage.query<MemberRow>(
       { kind: "registry", tenantId },
-      `${SELECT_MEMBERS} WHERE removed = 0 ORDER BY created_at, user_id`,
+      `${SELECT} WHERE removed = 0 ORDER BY created_at, user_id`,
       [],
     );
   }
 
   /** Reads a member's row, even if removed; undefined if there is none. */
   async read(tenantId: string, userId: string): Promise<MemberRow | undefined> {
-    const [row] = await this.#options.storage.query<MemberRow>({ kind: "registry", tenantId }, `${SELECT_MEMBERS} WHERE user_id = ?`, [
-      userId,
-    ]);
+    const [row] = await this.#options.storage.query<MemberRow>({ kind: "registry", tenantId }, `${SELECT} WHERE user_id = ?`, [userId]);
     return row;
   }
 

@@ -3,7 +3,7 @@ import * as validators from "../../../generated/gateway/archive-validators.js";
 import type { ImportFormat } from "../../../generated/gateway/types.ts";
 import type { Validator } from "../../../generated/runtime/validation.ts";
 import { giveWay } from "../../foundation/thread-priority.ts";
-import { Layout } from "../../storage/layout.ts";
+import { type Folders, Layout } from "../../storage/layout.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-format.ts";
@@ -25,8 +25,8 @@ export interface ImportRequest extends ImportRules, Pick<SessionIdsOptions, "cop
   readonly path: string;
   /** Name under which the file was uploaded. */
   readonly name: string;
-  /** Folder in which sessions wait until they are added. */
-  readonly folder: string;
+  /** Folders in which sessions wait until they are added. */
+  readonly folders: Folders;
 }
 
 /** Sessions that were read since the last call. */
@@ -68,15 +68,15 @@ export class ArchiveImport {
 
   constructor(request: ImportRequest, context: ThreadContext) {
     this.#request = request;
-    this.#context = { ...request, ...context, staging: new Layout(request.folder), ids: new SessionIds({ ...request, ...context }) };
+    this.#context = { ...request, ...context, staging: new Layout(request.folders), ids: new SessionIds({ ...request, ...context }) };
   }
 
   /** Recognizes the file. Returns the number of sessions that threads can share. @throws TransferError if it cannot be imported at all */
   async open(): Promise<number> {
-    const { path, name, folder } = this.#request;
+    const { path, name } = this.#request;
     if (isZip(path)) await this.#openZip();
     else this.#openConversations([{ name, size: statSync(path).size, read: () => readFilePieces(path) }]);
-    if (!hasRoom(folder, this.#bytes)) {
+    if (!hasRoom(this.#context.staging.files, this.#bytes)) {
       throw new TransferError(`The gateway has no room for the ${this.#bytes} bytes of the file. Ask its operator for more disk space.`);
     }
     return this.#sessions;

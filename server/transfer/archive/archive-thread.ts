@@ -1,4 +1,5 @@
 import { availableParallelism } from "node:os";
+import type { Folders } from "../../storage/layout.ts";
 import { ThreadClient } from "../../storage/thread-client.ts";
 import type { Findings, Tally } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -27,8 +28,8 @@ export type ThreadCall<Target> = <Name extends keyof Target & string>(
 ) => Promise<Target[Name] extends (...args: never) => infer Result ? Awaited<Result> : never>;
 
 export interface ArchiveThreadOptions {
-  /** The data folder. */
-  readonly root: string;
+  /** The folders of the gateway. */
+  readonly root: Folders;
   readonly limits: ArchiveLimits;
   /** Receives what the thread finds. */
   readonly tally: Tally;

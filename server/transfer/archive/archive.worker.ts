@@ -17,14 +17,13 @@ const tally = new Tally();
 let target: object | undefined;
 
 async function start({ work, limits, aborted }: ThreadStart): Promise<void> {
-  const { root } = workerData as ThreadOptions;
-  const layout = new Layout(root);
+  const layout = new Layout((workerData as ThreadOptions).root);
   let checkedAt = Number.NEGATIVE_INFINITY;
   const checkAborted = () => {
     if (Atomics.load(aborted, 0) !== 0) throw new Error("The job was aborted.");
     if (performance.now() - checkedAt < DISK_CHECK_MS) return;
     checkedAt = performance.now();
-    if (!hasRoom(layout.files)) throw new StorageError("full", "The disk is almost full.");
+    if (!hasRoom(layout.files) || (layout.hasCopies && !hasRoom(layout.root))) throw new StorageError("full", "The disk is almost full.");
   };
   const context = { layout, limits, tally, checkAborted };
   if ("exportTo" in work) target = new (await import("./archive-export.ts")).ArchiveExport(work.exportTo, context);

@@ -54,7 +54,7 @@ export async function buildLog(draft: SessionDraft, write: (append: AppendEvent)
     log.finish();
   } catch (error) {
     log.close();
-    rmSync(staging.session(id), { recursive: true, force: true });
+    for (const path of staging.foldersOf(id)) rmSync(path, { recursive: true, force: true });
     throw error;
   }
   return { ...record, ...log.totals, updatedAt: Math.max(record.updatedAt, log.totals.updatedAt) };

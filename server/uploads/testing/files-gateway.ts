@@ -1,6 +1,8 @@
 import { createHash } from "node:crypto";
+import { request } from "node:http";
 import { expect } from "vitest";
 import type { FileLink, FileUsage, ResumableUpload, Upload, UploadedFile } from "../../../generated/gateway/types.ts";
+import { until } from "../../testing/concordance-process.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../testing/test-gateway.ts";
 
 export const ADA = "acme~ada";
@@ -91,6 +93,16 @@ export class FilesUser {
   async sign(id: string, body: object = {}): Promise<FileLink> {
     return (await this.ask<FileLink>("POST", `/files/${id}/sign`, body)).body;
   }
+}
+
+/** Sends the beginning of a body, and waits until the gateway has it. */
+export async function beginAppending(user: FilesUser, id: string, offset: number, content: string) {
+  const headers = { authorization: `Bearer ${user.token}`, ...BYTES_TYPE, "upload-offset": offset };
+  const sending = request(`${user.url}/api/v1/uploads/${id}`, { method: "PATCH", headers }).on("error", () => undefined);
+  const status = new Promise((resolve) => sending.once("response", ({ statusCode }) => resolve(statusCode)));
+  sending.write(content);
+  await until("the bytes have arrived", async () => (await user.offset(id)) === offset + content.length);
+  return { sending, status };
 }
 
 /** Starts a gateway whose clock the test sets, with `ada` as the owner of the tenant `acme`. */

@@ -1,0 +1,95 @@
+import type { BudgetStore } from "../../billing/budget-store.ts";
+import { ACCESS_ENDS, type OpenAccess } from "../../people/access/open-access.ts";
+import type { ApiKeyDirectory } from "../../people/api-keys/api-key-directory.ts";
+import { grantOf, type MemberDirectory } from "../../people/members/member-directory.ts";
+import type { RoleChanges } from "../../people/members/role-changes.ts";
+import type { RoleGrant } from "../../request/role-grant.ts";
+import type { StoredEntry } from "../../storage/journal-entry.ts";
+import type { Layout } from "../../storage/layout.ts";
+import { readCopy } from "./read-copy.ts";
+
+export interface AccessFollowerOptions {
+  readonly layout: Layout;
+  readonly access: Pick<OpenAccess, "end">;
+  readonly members: Pick<MemberDirectory, "known">;
+  readonly roleChanges: RoleChanges;
+  readonly apiKeys: Pick<ApiKeyDirectory, "forget">;
+  readonly budgets: Pick<BudgetStore, "forget">;
+  /** Called after the sign-in providers of a tenant have changed. */
+  readonly onProviders: (tenantId: string) => void;
+}
+
+/**
+ * Applies changes of members, roles, API keys, sign-in providers and budgets that other gateways have made to what this one has in memory
+ * and has open. It learns of them from their entries in the journal, so that a gateway need not outlive its commit.
+ */
+export class AccessFollower {
+  readonly #options: AccessFollowerOptions;
+
+  constructor(options: AccessFollowerOptions) {
+    this.#options = options;
+  }
+
+  /** Applies an entry without waiting for anything. */
+  follow(tenantId: string, { type, subject, data }: Pick<StoredEntry, "type" | "subject" | "data">): void {
+    const { access, apiKeys, budgets, roleChanges, onProviders } = this.#options;
+    const id = subject.slice(subject.indexOf("/") + 1);
+    switch (type) {
+      case "member.added":
+      case "member.role_changed":
+      case "invitation.accepted": {
+        const { userId = id, role } = JSON.parse(data) as { userId?: string; role: string };
+        roleChanges.apply(tenantId, userId, this.#grant(tenantId, role));
+        break;
+      }
+      case "member.removed":
+        roleChanges.apply(tenantId, id, null);
+        break;
+      case "member.email_changed":
+        this.#followEmail(tenantId, id);
+        break;
+      case "role.changed":
+        roleChanges.redefine(tenantId, this.#grant(tenantId, id), (close) => close());
+        break;
+      case "api_key.changed":
+      case "api_key.rotated":
+        this.#followKey(tenantId, id);
+        break;
+      case "api_key.deleted":
+        apiKeys.forget(id);
+        access.end(({ key }) => key?.id === id, ACCESS_ENDS.keyRevoked);
+        break;
+      case "sign_in_provider.created":
+      case "sign_in_provider.changed":
+      case "sign_in_provider.deleted":
+        onProviders(tenantId);
+        break;
+      case "budget.changed":
+        budgets.forget(tenantId);
+        break;
+    }
+  }
+
+  #followEmail(tenantId: string, userId: string): void {
+    const member = this.#options.members.known(tenantId, userId);
+    if (member !== undefined)
+      member.email = this.#read<string>(tenantId, "SELECT email AS value FROM members WHERE user_id = ?", userId) ?? "";
+  }
+
+  #followKey(tenantId: string, id: string): void {
+    const { access, apiKeys } = this.#options;
+    apiKeys.forget(id);
+    const current = this.#read<number>(tenantId, "SELECT version AS value FROM api_keys WHERE id = ?", id);
+    // Without a key, the entry of its deletion follows.
+    if (current !== null) access.end(({ key }) => key?.id === id && key.version < current, ACCESS_ENDS.changed);
+  }
+
+  /** Returns a role with its permissions. One that was deleted meanwhile has none. */
+  #grant(tenantId: string, role: string): RoleGrant {
+    return grantOf({ role, role_permissions: this.#read<string>(tenantId, "SELECT permissions AS value FROM roles WHERE name = ?", role) });
+  }
+
+  #read<Value>(tenantId: string, sql: string, id: string): Value | null {
+    return readCopy<{ value: Value | null }>(this.#options.layout, tenantId, sql, id)[0]?.value ?? null;
+  }
+}

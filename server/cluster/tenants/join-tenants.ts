@@ -1,0 +1,23 @@
+import { entriesIn } from "../../storage/journal-entry.ts";
+import type { PurgeStep } from "../../tenants/purges.ts";
+import type { Cluster } from "../cluster.ts";
+import { AccessFollower, type AccessFollowerOptions } from "./access-follower.ts";
+import { PlatformFollower, type PlatformFollowerOptions } from "./platform-follower.ts";
+import { TenantRemains } from "./tenant-remains.ts";
+
+/**
+ * Keeps what this gateway has of tenants and their people up to date with the changes of other gateways. Call it before anything runs in
+ * a tenant. Returns the last step of purges.
+ */
+export async function joinTenants(cluster: Cluster, options: AccessFollowerOptions & PlatformFollowerOptions): Promise<PurgeStep> {
+  const remains = new TenantRemains(cluster);
+  await remains.removeSearchIndexes();
+  const access = new AccessFollower(options);
+  const platform = new PlatformFollower(options);
+  cluster.storage.onChange((change, isOwn) => {
+    const { database } = change;
+    if (database.kind === "platform") for (const entry of entriesIn(change)) platform.follow(entry, isOwn);
+    else if (database.kind === "registry" && !isOwn) for (const entry of entriesIn(change)) access.follow(database.tenantId, entry);
+  });
+  return remains;
+}

@@ -1,0 +1,74 @@
+import type { TenantState } from "../../../generated/gateway/types.ts";
+import type { OpenAccess } from "../../people/access/open-access.ts";
+import type { TenantGate } from "../../platform/tenant-gate.ts";
+import type { StoredEntry } from "../../storage/journal-entry.ts";
+import type { Layout } from "../../storage/layout.ts";
+import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../tenants/flag-store.ts";
+import type { FlagsOperations } from "../../tenants/flags-operations.ts";
+import type { Purges } from "../../tenants/purges.ts";
+import type { TenantLifecycle } from "../../tenants/tenant-lifecycle.ts";
+import { readCopy } from "./read-copy.ts";
+
+export interface PlatformFollowerOptions {
+  readonly layout: Layout;
+  readonly gate: Pick<TenantGate, "set">;
+  readonly access: Pick<OpenAccess, "endClosedTenants">;
+  readonly flags: Pick<FlagsOperations, "follow">;
+  readonly lifecycle: Pick<TenantLifecycle, "follow">;
+  readonly purges: Pick<Purges, "begin">;
+  /** Logs a failure that is not reported to a client. */
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** State of a tenant after each type of entry in the operators' journal. */
+const STATES: Readonly<Record<string, TenantState>> = {
+  "tenant.resumed": "active",
+  "tenant.suspended": "suspended",
+  "tenant.archived": "archived",
+  "tenant.purge_started": "purging",
+  "tenant.purged": "purged",
+};
+
+/** Applies changes of flags and of the states of tenants that other gateways have made, also if they are killed right after their commit. */
+export class PlatformFollower {
+  readonly #options: PlatformFollowerOptions;
+  #flags: StoredFlags;
+
+  /** Create it before anything runs in a tenant. */
+  constructor(options: PlatformFollowerOptions) {
+    const { layout, gate } = options;
+    this.#options = options;
+    this.#flags = this.#readFlags();
+    // They may have changed since the gate was filled.
+    for (const { id, state } of readCopy<{ id: string; state: TenantState }>(layout, null, "SELECT id, state FROM tenants"))
+      gate.set(id, state);
+  }
+
+  /** Applies an entry. The gate follows at once, the parts of the gateway in the background. */
+  follow({ type, subject }: Pick<StoredEntry, "type" | "subject">, isOwn: boolean): void {
+    const state = STATES[type];
+    if (type === "flags.changed") this.#followFlags(isOwn);
+    else if (state !== undefined && !isOwn) this.#followState(subject.slice(subject.indexOf("/") + 1), state);
+  }
+
+  #followFlags(isOwn: boolean): void {
+    const { flags, warn } = this.#options;
+    const before = this.#flags;
+    this.#flags = this.#readFlags();
+    if (!isOwn) flags.follow(before, this.#flags).catch((error: unknown) => warn("", "", "announcing flags failed", error));
+  }
+
+  #followState(tenantId: string, state: TenantState): void {
+    const { gate, access, lifecycle, purges } = this.#options;
+    gate.set(tenantId, state);
+    access.endClosedTenants();
+    // Only one gateway gets the claim, and that one stops all.
+    if (state === "purging") purges.begin(tenantId);
+    // The lifecycle has logged which part has failed.
+    else if (state !== "purged") lifecycle.follow({ tenantId, action: state === "active" ? "resume" : "stop" }).catch(() => undefined);
+  }
+
+  #readFlags(): StoredFlags {
+    return toStoredFlags(readCopy<FlagsRow>(this.#options.layout, null, SELECT_FLAGS)[0]);
+  }
+}
