@@ -1,20 +1,11 @@
-import { WebSocket } from "ws";
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import { headerLength, writeHeader } from "../../../log/text-frame.ts";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
+import type { Peer } from "../../foundation/gateways.ts";
 import type { ClientConnection } from "../../websocket/client-connection.ts";
 import { encodeSignal, type Holdings, LINK_PATH, type LinkQuery, type SignalFromOwner } from "./link-protocol.ts";
 import type { PeerAccess } from "./peer-access.ts";
+import { FIRST_CLIENT_CODE, PeerSocket } from "./peer-socket.ts";
 import { describeCaller } from "./relayed-caller.ts";
-
-/** Interval at which a silent link is pinged, in ms. */
-const TICK_MS = 2500;
-/** Number of ticks without any data after which a link counts as broken. */
-const SILENT_TICKS = 4;
-/** Number of ticks without a message after which a link without holdings is closed. */
-const IDLE_TICKS = 12;
-/** Close codes from here on concern the client, and are passed on to it. */
-const FIRST_CLIENT_CODE = 4000;
 
 /** Result of a message. It is `lost` if the link broke before the owner reported anything else. */
 export type LinkResult = { type: "handled"; outcome: string } | { type: "declined" | "lost" };
@@ -28,62 +19,45 @@ export class OwnerLink {
   /** Resolves when the owner has accepted the link. Rejects with `Unreachable`. */
   readonly opened: Promise<void>;
   readonly #client: ClientConnection;
-  readonly #socket: WebSocket;
+  readonly #socket: PeerSocket;
   readonly #onEnd: () => void;
-  readonly #timer: NodeJS.Timeout;
   #pending: { readonly resolve: (result: LinkResult) => void; isAnswered: boolean } | null = null;
   /** The last `caller` signal. */
   #caller: Buffer = Buffer.alloc(0);
   #isReplyNext = false;
   #isFlushDue = false;
   #isOver = false;
-  #silentTicks = 0;
-  #idleTicks = 0;
 
   /** @param onEnd called once, when the link takes no more messages */
-  constructor(owner: Peer, client: ClientConnection, { gateways, search, headers }: PeerAccess, patienceMs: number, onEnd: () => void) {
-    const query: LinkQuery = { clientId: client.clientId, address: client.address, from: gateways.id };
-    const socket = new WebSocket(new URL(`${LINK_PATH}?${new URLSearchParams(query)}`, owner.address), {
-      headers,
-      handshakeTimeout: Math.ceil(patienceMs),
-      perMessageDeflate: false,
-      skipUTF8Validation: true,
-      maxPayload: 0,
-    });
-    const cancel = search.whenGone(owner.id, () => socket.terminate());
+  constructor(owner: Peer, client: ClientConnection, peers: PeerAccess, patienceMs: number, onEnd: () => void) {
+    const query: LinkQuery = { clientId: client.clientId, address: client.address, from: peers.gateways.id };
     this.#client = client;
-    this.#socket = socket;
     this.#onEnd = onEnd;
-    this.#timer = setInterval(() => this.#tick(), TICK_MS).unref();
-    this.opened = new Promise((resolve, reject) => {
-      socket.once("open", resolve);
-      // After the handshake, `close` reports a failure.
-      socket.on("error", (cause) => reject(new Unreachable(`The gateway ${owner.id} accepts no link.`, { cause })));
+    this.#socket = new PeerSocket(owner, `${LINK_PATH}?${new URLSearchParams(query)}`, peers, {
+      patienceMs,
+      received: (data, isBinary) => (isBinary ? this.#obey(JSON.parse(data.toString())) : this.#deliver(data)),
+      isUnused: () => this.#pending === null && this.#holdsNothing,
+      onIdle: () => this.close(false),
+      closed: (code, reason) => this.#closed(code, reason),
     });
-    socket.once("upgrade", (response) => socket.once("open", () => response.socket.on("data", () => (this.#silentTicks = 0))));
-    socket.on("message", (data: Buffer, isBinary) => (isBinary ? this.#obey(JSON.parse(data.toString())) : this.#deliver(data)));
-    socket.once("close", (code, reason) => {
-      cancel();
-      this.#closed(code, reason.toString());
-    });
+    this.opened = this.#socket.opened;
   }
 
   /** Passes a message of the client on. Resolves when the owner has answered it. One message at a time. */
   pass(frame: Buffer): Promise<LinkResult> {
-    if (this.#socket.readyState !== WebSocket.OPEN) return this.#whenClosed();
-    this.#idleTicks = 0;
+    if (!this.#socket.isOpen) return this.#whenClosed();
     this.sendCaller();
-    this.#socket.send(frame, { binary: false });
+    this.#socket.send(frame);
     return new Promise((resolve) => (this.#pending = { resolve, isAnswered: false }));
   }
 
   /** Sends the caller's access, if it has changed. */
   sendCaller(): void {
     const { membership, joinedCount } = this.#client;
-    if (membership === null || this.#socket.readyState !== WebSocket.OPEN) return;
+    if (membership === null || !this.#socket.isOpen) return;
     const joinedElsewhere = joinedCount - this.holdings.sessions;
     const signal = encodeSignal({ type: "caller", caller: describeCaller(membership), joinedElsewhere });
-    if (!signal.equals(this.#caller)) this.#socket.send(signal);
+    if (!signal.equals(this.#caller)) this.#socket.send(signal, true);
     this.#caller = signal;
   }
 
@@ -95,7 +69,7 @@ export class OwnerLink {
 
   /** Declines a message for a link that is closing, once it is known whether the client is closed with it. */
   async #whenClosed(): Promise<LinkResult> {
-    if (!this.#isOver) await new Promise((resolve) => this.#socket.once("close", resolve));
+    if (!this.#isOver) await this.#socket.whenClosed();
     return { type: "declined" };
   }
 
@@ -124,7 +98,7 @@ export class OwnerLink {
     if ("holdings" in signal) this.holdings = signal.holdings;
     if (signal.type === "handled" || signal.type === "declined") this.#settle(signal);
     else if (signal.type === "reply") this.#isReplyNext = true;
-    else if (signal.type === "probe") void this.#client.drained().then(() => this.#socket.send(encodeSignal({ type: "drained" })));
+    else if (signal.type === "probe") void this.#client.drained().then(() => this.#socket.send(encodeSignal({ type: "drained" }), true));
   }
 
   #settle(result: LinkResult): void {
@@ -134,13 +108,6 @@ export class OwnerLink {
 
   get #holdsNothing(): boolean {
     return this.holdings.sessions === 0 && !this.holdings.hasRooms;
-  }
-
-  #tick(): void {
-    if (this.#socket.readyState === WebSocket.CONNECTING) return;
-    if (this.#pending === null && this.#holdsNothing && ++this.#idleTicks >= IDLE_TICKS) this.close(false);
-    else if (++this.#silentTicks >= SILENT_TICKS) this.#socket.terminate();
-    else if (this.#silentTicks > 1) this.#socket.ping();
   }
 
   /** Closes the client too, unless it has lost nothing with the link. */
@@ -158,7 +125,6 @@ export class OwnerLink {
   #end(): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    clearInterval(this.#timer);
     this.#onEnd();
   }
 }

@@ -1,11 +1,12 @@
 import { once } from "node:events";
 import { Agent, type ClientRequest, type IncomingMessage, request } from "node:http";
 import { finished, Readable } from "node:stream";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Peer } from "../../foundation/gateways.ts";
 import { startResponseTimeout } from "../../foundation/response-timeout.ts";
 import { OWNER_PATIENCE_MS } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
-import { encodeHead, REQUEST_PATH, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
+import { encodeHead, REQUEST_PATH, type ResponseHead, readHead } from "./request-protocol.ts";
 
 /** Keeps connections to other gateways open between requests. Idle ones do not keep the process alive. */
 const AGENT = new Agent({ keepAlive: true });
@@ -21,11 +22,12 @@ export class OwnerRequest {
   constructor(
     owner: Peer,
     { search, headers }: PeerAccess,
-    head: RequestHead,
+    head: object,
     upload: AsyncIterable<Uint8Array> | null,
     patienceMs: number,
+    path = REQUEST_PATH,
   ) {
-    const outgoing = request(new URL(REQUEST_PATH, owner.address), { method: "POST", headers, agent: AGENT });
+    const outgoing = request(new URL(path, owner.address), { method: "POST", headers, agent: AGENT });
     const cancel = search.whenGone(owner.id, () => this.abort());
     this.#outgoing = outgoing;
     // Failures reach the caller through `response`, or through the rest of its body.
@@ -78,4 +80,15 @@ export class OwnerRequest {
     // Send what has arrived before breaking off, because resumable uploads keep it.
     finished(source, (error) => error && this.#outgoing.socket?.destroySoon());
   }
+}
+
+/** Yields the chunks of a stream, and fails if the owner falls silent. Time in which the client does not read is not counted. */
+export async function* whileAnswering(relayed: OwnerRequest, chunks: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
+  relayed.expectData(LIMITS.silenceTimeout);
+  for await (const chunk of chunks) {
+    relayed.expectData(null);
+    yield chunk;
+    relayed.expectData(LIMITS.silenceTimeout);
+  }
+  relayed.expectData(null);
 }

@@ -33,7 +33,7 @@ export type ResponseHead =
 
 const NEWLINE = 0x0a;
 
-export function encodeHead(head: RequestHead | ResponseHead): string {
+export function encodeHead(head: object): string {
   return `${JSON.stringify(head)}\n`;
 }
 

@@ -1,5 +1,4 @@
 import type { IncomingHttpHeaders } from "node:http";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { Handled, HttpReply, HttpRequest, OperationPipeline } from "../../api/operation-pipeline.ts";
 import { type Peer, Unreachable } from "../../foundation/gateways.ts";
@@ -8,7 +7,7 @@ import type { Authenticated } from "../../people/access/open-access.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { Membership } from "../../request/membership.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
-import { OwnerRequest } from "./owner-request.ts";
+import { OwnerRequest, whileAnswering } from "./owner-request.ts";
 import { outcomeUnknown } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
 import { describeCaller } from "./relayed-caller.ts";
@@ -114,15 +113,4 @@ function headOf(
 /** Whether a request has the same effect if it is handled twice. */
 function isRepeatable(row: RouteRow, { headers }: HttpRequest): boolean {
   return row.method === "GET" || row.method === "HEAD" || (row.idempotent && headers["idempotency-key"] !== undefined);
-}
-
-/** Yields the chunks of a stream, and fails if the owner falls silent. Time in which the client does not read is not counted. */
-async function* whileAnswering(relayed: OwnerRequest, chunks: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
-  relayed.expectData(LIMITS.silenceTimeout);
-  for await (const chunk of chunks) {
-    relayed.expectData(null);
-    yield chunk;
-    relayed.expectData(LIMITS.silenceTimeout);
-  }
-  relayed.expectData(null);
 }

@@ -1,15 +1,14 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { pipeline as pipe } from "node:stream/promises";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
-import type { ByteStream } from "../../../generated/runtime/operation-types.ts";
-import { OpenResponse } from "../../api/open-response.ts";
+import type { OpenResponse } from "../../api/open-response.ts";
 import type { HttpReply, OperationPipeline } from "../../api/operation-pipeline.ts";
 import { Elsewhere, type Gateways } from "../../foundation/gateways.ts";
 import type { Logger } from "../../observability/logger.ts";
 import type { Lifecycle } from "../../pipeline/lifecycle.ts";
 import { toGatewayError } from "../../request/report-error.ts";
 import { type Members, restoreCaller } from "./relayed-caller.ts";
-import { encodeHead, PROGRESS_MS, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
+import type { RequestHead } from "./request-protocol.ts";
+import { type Answer, isDisconnect, serveRequest } from "./serve-request.ts";
 
 export interface RequestServerOptions {
   readonly gateways: Pick<Gateways, "sync">;
@@ -18,12 +17,6 @@ export interface RequestServerOptions {
   readonly lifecycle: Lifecycle;
   readonly members: Members;
   readonly log: Logger;
-}
-
-/** An answer for the gateway of the client. */
-interface Answer {
-  readonly head: ResponseHead;
-  readonly stream?: ByteStream;
 }
 
 const ROWS = new Map(ROUTES.map((row) => [row.operation, row]));
@@ -38,24 +31,8 @@ export class RequestServer {
   }
 
   /** Handles a request that the peer port has authenticated. Never rejects. */
-  async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const open = new OpenResponse(response);
-    const progress = setInterval(() => response.writeProcessing(), PROGRESS_MS);
-    try {
-      const { head, rest } = await readHead<RequestHead>(request);
-      const answer = await this.#answer(head, whenAsked(rest, response), open);
-      clearInterval(progress);
-      if (answer.stream === undefined) {
-        response.end(encodeHead(answer.head));
-        return;
-      }
-      response.write(encodeHead(answer.head));
-      await pipe(answer.stream, response);
-    } catch (error) {
-      clearInterval(progress);
-      if (!isDisconnect(error)) this.#options.log.error({ error }, "relayed request failed");
-      response.destroy();
-    }
+  serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    return serveRequest<RequestHead>(request, response, this.#options.log, (head, body, open) => this.#answer(head, body, open));
   }
 
   async #answer({ operation, caller, request }: RequestHead, body: AsyncGenerator<Buffer>, open: OpenResponse): Promise<Answer> {
@@ -83,12 +60,6 @@ export class RequestServer {
   }
 }
 
-/** Yields the rest of a request, and asks for it at the first read. */
-async function* whenAsked(rest: AsyncGenerator<Buffer>, response: ServerResponse): AsyncGenerator<Buffer> {
-  response.writeContinue();
-  yield* rest;
-}
-
 /** Reads the first chunk of a stream ahead, so that a stream that fails at once is answered with its error. */
 async function answerOf(reply: HttpReply, method: string): Promise<Answer> {
   const head = { type: "reply", status: reply.status, headers: reply.headers } as const;
@@ -105,10 +76,4 @@ async function answerOf(reply: HttpReply, method: string): Promise<Answer> {
     return: async () => (await chunks.return?.()) ?? { done: true, value: undefined },
   };
   return { head, stream: { [Symbol.asyncIterator]: () => resumed } };
-}
-
-/** Whether an error says that the other gateway has closed the connection, as it does when its client has left. */
-function isDisconnect(error: unknown): boolean {
-  const { code } = error as NodeJS.ErrnoException;
-  return code === "ECONNRESET" || code === "ERR_STREAM_PREMATURE_CLOSE" || code === "ERR_STREAM_UNABLE_TO_PIPE";
 }
