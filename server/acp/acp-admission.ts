@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ConfigSubscriber } from "../configuration/config-caller.ts";
@@ -6,9 +5,6 @@ import { Expiry } from "../people/access/expiry.ts";
 import type { Authenticated, OpenAccess } from "../people/access/open-access.ts";
 import type { Broadcaster } from "../sessions/log/broadcaster.ts";
 import type { AcpConnection } from "./acp-connection.ts";
-
-/** Maximum time that a shutdown waits for open calls, in ms. */
-const ANSWER_MS = 500;
 
 export interface AcpAdmissionOptions {
   readonly broadcaster: Broadcaster;
@@ -81,7 +77,7 @@ export class AcpAdmission {
   async closeAll(): Promise<void> {
     const connections = [...this.#connections.keys()];
     // All turns have ended at this point, so open prompts are about to be answered.
-    await Promise.race([Promise.all(connections.map((connection) => connection.answered())), delay(ANSWER_MS, undefined, { ref: false })]);
+    await Promise.all(connections.map((connection) => connection.answered()));
     for (const { channel } of connections) channel.close(CLOSE_CODES.SHUTDOWN, "The gateway shuts down.");
     if (this.#connections.size > 0) await new Promise<void>((resolve) => this.#whenEmpty.push(resolve));
   }

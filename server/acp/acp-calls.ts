@@ -18,7 +18,7 @@ import { toGatewayError } from "../request/report-error.ts";
 import type { AcpCaller } from "./acp-caller.ts";
 import type { AcpConnection } from "./acp-connection.ts";
 import type { AgentMethods } from "./agent-methods.ts";
-import type { Params, RpcMessage } from "./json-rpc.ts";
+import type { Params, RpcMessage, RpcRequest } from "./json-rpc.ts";
 import type { PromptMethods } from "./prompt-methods.ts";
 import { refusalFrame } from "./rpc-error.ts";
 import { announcedCommands, type SessionMethods } from "./session-methods.ts";
@@ -34,8 +34,6 @@ export interface AcpCallsOptions {
   /** Records calls that were rejected for lack of a permission. */
   readonly denials: Pick<Denials, "add">;
 }
-
-type Call = Extract<RpcMessage, { kind: "request" }>;
 
 /** Handler of a method, called with validated parameters. */
 type Handler = (params: never, caller: AcpCaller, cancelled: AbortSignal) => Promise<object>;
@@ -82,28 +80,33 @@ export class AcpCalls {
       case "request":
         return this.#answer(client, message);
       case "notification":
-        return this.#notified(client, message.method, message.params);
-      case "response":
-        client.requests.answered(message.id, message.outcome);
-        return;
+      case "response": {
+        const here = async () => {
+          if (message.kind === "response") client.requests.answered(message.id, message.outcome);
+          else await this.#notified(client, message.method, message.params);
+        };
+        return client.routing === null ? here() : client.routing.pass(message, here);
+      }
       case "refused":
         client.channel.send(refusalFrame(message.id, message.refusal), { method: "", sessionId: null });
         this.#options.onOutcome({ type: "", outcome: message.refusal.code, durationMs: 0 });
     }
   }
 
-  async #answer(client: AcpConnection, call: Call): Promise<void> {
+  async #answer(client: AcpConnection, call: RpcRequest): Promise<void> {
     const start = performance.now();
     const { id, method } = call;
     const isLong = LONG.has(method);
-    const route = { method, sessionId: sessionOf(call.params) };
+    const route = { method, sessionId: sessionOf(call.params), answers: call };
     const known = Object.hasOwn(AGENT_METHODS, method) || methodNamed(method) !== undefined;
     let outcome = "ok";
     let hasStarted = false;
     try {
       const cancelled = client.callStarted(id, isLong);
       hasStarted = true;
-      const result = await this.#handle(client, call, cancelled);
+      const here = () => this.#handle(client, call, cancelled);
+      const result = await (client.routing === null ? here() : client.routing.call(call, here));
+      if (result === null) return;
       // A large result does not make a client a slow consumer: send it once the client has read previous messages.
       if (result.length > LARGE_RESULT) await client.channel.drained();
       client.channel.send(resultFrame(id, result), route);
@@ -120,7 +123,7 @@ export class AcpCalls {
   }
 
   /** @returns the result as JSON text */
-  async #handle(client: AcpConnection, { method, params }: Call, cancelled: AbortSignal): Promise<string> {
+  async #handle(client: AcpConnection, { method, params }: RpcRequest, cancelled: AbortSignal): Promise<string> {
     this.#options.lifecycle.check();
     const configuration = methodNamed(method);
     if (configuration !== undefined) {
@@ -173,7 +176,7 @@ export class AcpCalls {
   }
 
   /** Sends the agent's commands after the response, because the client does not know the session before. */
-  #afterwards(client: AcpConnection, { method, params }: Call, result: string): void {
+  #afterwards(client: AcpConnection, { method, params }: RpcRequest, result: string): void {
     if (method !== "session/new" && method !== "session/resume") return;
     const { sessionId = String(params["sessionId"]), _meta } = JSON.parse(result) as Partial<acp.NewSessionResponse>;
     // A client that resumes from a cursor has already received the commands.

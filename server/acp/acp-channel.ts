@@ -1,9 +1,13 @@
+import type { RpcRequest } from "./json-rpc.ts";
+
 /** Subject of a message, for transports with a separate stream per session. */
 export interface MessageRoute {
   /** The method that is called or answered. */
   readonly method: string;
   /** The session that the message concerns, if any. */
   readonly sessionId: string | null;
+  /** The request that the message answers, if any. */
+  readonly answers?: RpcRequest;
 }
 
 /** Connection to a client, independent of the transport. */

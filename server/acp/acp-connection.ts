@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { ClientCapabilities } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { notificationFrame } from "../../generated/runtime/rpc.ts";
@@ -11,10 +12,13 @@ import { GatewayError } from "../request/gateway-error.ts";
 import { isSameCaller, type Membership } from "../request/membership.ts";
 import type { Subscriber } from "../sessions/log/broadcaster.ts";
 import type { AcpChannel, MessageRoute } from "./acp-channel.ts";
+import type { AcpRouting } from "./acp-routing.ts";
 import type { AcpSession } from "./acp-session.ts";
 import { ClientRequests } from "./client-requests.ts";
 import { toSessionInfoUpdate } from "./session-info.ts";
 
+/** Maximum time to wait for open calls before a connection is closed, in ms. */
+const ANSWER_MS = 500;
 /** Route of `config/update`, which concerns no session. */
 const UPDATE_ROUTE: MessageRoute = { method: "config/update", sessionId: null };
 
@@ -23,6 +27,8 @@ export class AcpConnection implements Subscriber, AccessHolder {
   readonly clientId: string;
   readonly channel: AcpChannel;
   readonly requests: ClientRequests;
+  /** Null if the gateway is alone. */
+  readonly routing: AcpRouting | null;
   readonly showsNames = true;
   /** Receives configuration changes. Replaced when the connection logs out, which ends the subscriptions of the former user. */
   subscriber: ConfigSubscriber = this.#newSubscriber();
@@ -43,10 +49,11 @@ export class AcpConnection implements Subscriber, AccessHolder {
   #waiting = 0;
   #isPaused = false;
 
-  constructor(clientId: string, channel: AcpChannel) {
+  constructor(clientId: string, channel: AcpChannel, routingFor?: (connection: AcpConnection) => AcpRouting) {
     this.clientId = clientId;
     this.channel = channel;
-    this.requests = new ClientRequests(channel);
+    this.routing = routingFor?.(this) ?? null;
+    this.requests = new ClientRequests(channel, this.routing?.idPrefix ?? null);
   }
 
   /**
@@ -88,6 +95,19 @@ export class AcpConnection implements Subscriber, AccessHolder {
   }
 
   /**
+   * Checks that the client may open a session.
+   *
+   * @throws GatewayError INVALID_STATE if too many others are open
+   */
+  checkSessionLimit(sessionId: string): void {
+    const elsewhere = this.routing?.sessionsElsewhere;
+    if (this.sessions.has(sessionId) || elsewhere?.has(sessionId)) return;
+    if (this.sessions.size + (elsewhere?.size ?? 0) < LIMITS.joinedSessions) return;
+    const message = `The connection has reached the maximum of ${LIMITS.joinedSessions} open sessions. Close one first.`;
+    throw new GatewayError("INVALID_STATE", message);
+  }
+
+  /**
    * Registers an open call.
    *
    * @param isLong whether it may take as long as a turn
@@ -120,9 +140,10 @@ export class AcpConnection implements Subscriber, AccessHolder {
     }
   }
 
-  /** Resolves when no call is open. */
+  /** Resolves when no call is open, or after a short time. */
   async answered(): Promise<void> {
-    if (this.#calls.size > 0) await new Promise<void>((resolve) => this.#whenAnswered.push(resolve));
+    if (this.#calls.size === 0) return;
+    await Promise.race([new Promise<void>((resolve) => this.#whenAnswered.push(resolve)), delay(ANSWER_MS, undefined, { ref: false })]);
   }
 
   /** Cancels a call. Ignores unknown IDs, whose calls have been answered. */
@@ -167,6 +188,7 @@ export class AcpConnection implements Subscriber, AccessHolder {
     this.subscriber = this.#newSubscriber();
     for (const session of this.sessions.values()) session.close(new GatewayError("INVALID_STATE", "The client has left the session."));
     this.sessions.clear();
+    this.routing?.leaveAll();
   }
 
   accessEnded({ closeCode, reason }: AccessEnd): void {

@@ -10,6 +10,7 @@ import { AcpAdmission } from "./acp-admission.ts";
 import { AcpCalls } from "./acp-calls.ts";
 import type { AcpChannel } from "./acp-channel.ts";
 import { AcpConnection } from "./acp-connection.ts";
+import type { AcpRouting } from "./acp-routing.ts";
 import { AgentMethods } from "./agent-methods.ts";
 import type { RpcMessage } from "./json-rpc.ts";
 import { PromptMethods } from "./prompt-methods.ts";
@@ -28,16 +29,20 @@ export interface AcpGatewayOptions extends SessionMethodsOptions {
   readonly now: () => number;
   readonly onOutcome: (outcome: MessageOutcome) => void;
   readonly denials: Pick<Denials, "add">;
+  /** Creates the routing for a client of this gateway. Absent if the gateway is alone. */
+  readonly routingFor?: ((connection: AcpConnection) => AcpRouting) | undefined;
 }
 
 /** Serves the Agent Client Protocol (ACP) to clients, with the gateway in the role of the agent. Independent of the transport. */
 export class AcpGateway {
   readonly #admission: AcpAdmission;
   readonly #calls: AcpCalls;
+  readonly #routingFor: AcpGatewayOptions["routingFor"];
 
   constructor(options: AcpGatewayOptions) {
     const { authenticator, server, devMode } = options;
     const sessions = new SessionMethods(options);
+    this.#routingFor = options.routingFor;
     this.#admission = new AcpAdmission(options);
     this.#calls = new AcpCalls({
       ...options,
@@ -51,11 +56,17 @@ export class AcpGateway {
    * Adds a client.
    *
    * @param authenticated identity of the client; null if it has to authenticate first
+   * @param routingFor creates the routing for a client of another gateway
    */
-  connect(clientId: string, channel: AcpChannel, authenticated: Authenticated | null): AcpConnection {
-    const connection = new AcpConnection(clientId, channel);
+  connect(clientId: string, channel: AcpChannel, authenticated: Authenticated | null, routingFor = this.#routingFor): AcpConnection {
+    const connection = new AcpConnection(clientId, channel, routingFor);
     this.#admission.add(connection, authenticated);
     return connection;
+  }
+
+  /** Assigns a connection to a member whom another gateway has authenticated. */
+  admit(connection: AcpConnection, authenticated: Authenticated): void {
+    this.#admission.admit(connection, authenticated);
   }
 
   /** Extends the lifetime of a connection after its client has sent another token of the same user. */

@@ -149,9 +149,10 @@ export class AcpSession implements Subscriber {
   /** Called when the session was deleted. */
   leave(): void {
     const { id } = this.session.record;
-    const { sessions } = this.#options.client;
+    const { sessions, routing } = this.#options.client;
     if (sessions.get(id) === this) sessions.delete(id);
     this.close(new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId: id }));
+    routing?.sessionDeleted(id);
   }
 
   /**

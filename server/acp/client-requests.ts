@@ -24,10 +24,13 @@ interface OpenRequest {
 /** Sends requests to a client and matches the responses. */
 export class ClientRequests {
   readonly #channel: AcpChannel;
-  readonly #open = new Map<number, OpenRequest>();
+  readonly #idPrefix: string | null;
+  readonly #open = new Map<unknown, OpenRequest>();
   #lastId = 0;
 
-  constructor(channel: AcpChannel) {
+  /** @param idPrefix see `AcpRouting` */
+  constructor(channel: AcpChannel, idPrefix: string | null) {
+    this.#idPrefix = idPrefix;
     this.#channel = channel;
   }
 
@@ -40,7 +43,8 @@ export class ClientRequests {
   ask<Result>(method: ClientMethod, params: { sessionId: string }, withdrawn?: AbortSignal): Promise<Result> {
     if (withdrawn?.aborted || !this.#channel.isOpen)
       return Promise.reject(new ClientRequestError("The request was cancelled, or the client has disconnected.", null));
-    const id = ++this.#lastId;
+    this.#lastId++;
+    const id = this.#idPrefix === null ? this.#lastId : `${this.#idPrefix}${this.#lastId}`;
     const route = { method, sessionId: params.sessionId };
     const answered = Promise.withResolvers<unknown>();
     const withdraw = () => {
@@ -61,15 +65,15 @@ export class ClientRequests {
       },
     });
     withdrawn?.addEventListener("abort", withdraw, { once: true });
-    this.#channel.send(`{"jsonrpc":"2.0","id":${id},"method":"${method}","params":${JSON.stringify(params)}}`, route);
+    this.#channel.send(`{"jsonrpc":"2.0","id":${JSON.stringify(id)},"method":"${method}","params":${JSON.stringify(params)}}`, route);
     return answered.promise as Promise<Result>;
   }
 
   /** Handles a response. Ignores responses to unknown requests, which were cancelled. */
   answered(id: unknown, outcome: RpcOutcome): void {
-    const request = typeof id === "number" ? this.#open.get(id) : undefined;
+    const request = this.#open.get(id);
     if (request === undefined) return;
-    this.#open.delete(id as number);
+    this.#open.delete(id);
     if ("error" in outcome) request.reject(new ClientRequestError(outcome.error.message, outcome.error.code));
     else if (CLIENT_METHODS[request.method](outcome.result ?? {})) request.resolve(outcome.result ?? {});
     else request.reject(new ClientRequestError(`The client's response to ${request.method} is invalid.`, null));

@@ -11,6 +11,8 @@ export type RpcMessage =
   /** An invalid message. `id` is null if it cannot be determined. */
   | { readonly kind: "refused"; readonly id: CallId; readonly refusal: GatewayError };
 
+export type RpcRequest = Extract<RpcMessage, { kind: "request" }>;
+
 /** Parameters by name. */
 export type Params = Record<string, unknown>;
 

@@ -200,12 +200,7 @@ export class SessionMethods {
     const { id } = session.record;
     return client.exclusively(id, async () => {
       const present = client.sessions.get(id);
-      if (present === undefined && client.sessions.size >= LIMITS.joinedSessions) {
-        throw new GatewayError(
-          "INVALID_STATE",
-          `The connection has reached the maximum of ${LIMITS.joinedSessions} open sessions. Close one first.`,
-        );
-      }
+      client.checkSessionLimit(id);
       const warn = this.#warn({ client, member }, session);
       const view = present ?? new AcpSession({ session, client, member, broadcaster, events, history, warn });
       client.sessions.set(id, view);

@@ -6,8 +6,7 @@ import Fastify, { type FastifyError, type FastifyInstance, type FastifyReply, ty
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { ROUTES, type RouteRow } from "../../generated/gateway/routes.ts";
 import { isSocketIoPath } from "../../rooms/src/socket-io/path.ts";
-import type { AcpHttpBinding } from "../acp/transport/http-binding.ts";
-import { addAcp } from "../acp/transport/http-routes.ts";
+import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
 import type { CorsPolicy } from "../http/cors.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
@@ -44,7 +43,7 @@ export interface HttpServerOptions {
   /** Accepts the connections. */
   server: Server;
   pipeline: Pick<OperationPipeline, "authenticate" | "handle">;
-  acp: AcpHttpBinding;
+  acp: AcpRequests;
   access: OpenAccess;
   limits: RequestLimits;
   cors: CorsPolicy;

@@ -1,6 +1,7 @@
 import type { Operations } from "../../generated/gateway/operations.ts";
 import { SOCKETS } from "../../generated/gateway/sockets.ts";
 import { isSocketIoPath } from "../../rooms/src/socket-io/path.ts";
+import type { AcpGateway, AcpGatewayOptions } from "../acp/acp-gateway.ts";
 import { AcpHttpBinding } from "../acp/transport/http-binding.ts";
 import { AcpOnDemand } from "../acp/transport/on-demand.ts";
 import { AcpWebSocketBinding } from "../acp/transport/websocket-binding.ts";
@@ -64,7 +65,7 @@ export async function createTransports(
   const admission = new Admission({ broadcaster, access, now });
   const proxies = new ReverseProxies(config);
   const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, allowedOrigins, proxies });
-  const acp = new AcpOnDemand(async () => {
+  const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../acp/acp-gateway.ts");
     return new AcpGateway({
       sessions,
@@ -77,7 +78,7 @@ export async function createTransports(
       access,
       config: { config: configuration },
       leaveConfiguration: (subscriber) => configuration.leave(subscriber),
-      lifecycle,
+      ...served,
       server,
       devMode,
       log,
@@ -85,8 +86,9 @@ export async function createTransports(
       onOutcome: observer.message,
       denials,
     });
-  });
-  const acpRequests = new AcpHttpBinding({ gateway: () => acp.get(), guard, access });
+  };
+  const acp: AcpOnDemand = new AcpOnDemand(() => loadAcp({ lifecycle, routingFor: relay?.acp.routingFor }));
+  const acpHttp = { gateway: () => acp.get(), guard, access };
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat, log });
   const handlers = createMessageHandlers(core, parts, services, admission);
   const messages = { handlers, sessions: directory, tracing, log, onOutcome: observer.message, denials };
@@ -106,8 +108,10 @@ export async function createTransports(
   if (cluster !== null) {
     const { Relay } = await import("../cluster/relay/relay.ts");
     const served = { admission, heartbeat, members, streams, broadcaster, directory, list, activity };
-    relay = new Relay({ cluster, messages, operations: pipeline, ...served });
+    const loadGateway = (ofPeerPort: Lifecycle) => loadAcp({ lifecycle: ofPeerPort });
+    relay = new Relay({ cluster, messages, operations: pipeline, ...served, acp: { http: acpHttp, loadGateway } });
   }
+  const acpRequests = relay?.acp.requests ?? new AcpHttpBinding(acpHttp);
   const sockets = new GatewayWebSocketServer({
     pipeline: new MessagePipeline({ ...messages, lifecycle, router: relay?.messages }),
     guard,

@@ -16,7 +16,7 @@ import { HttpChannel, type StreamResponse } from "./http-channel.ts";
 /** Header with the ID of the connection that a request belongs to. */
 export const CONNECTION_HEADER = "acp-connection-id";
 /** Header with the ID of the session that a request concerns. */
-const SESSION_HEADER = "acp-session-id";
+export const SESSION_HEADER = "acp-session-id";
 
 /** Methods that require the session header. */
 const SESSION_METHODS: ReadonlySet<string> = new Set(
@@ -30,6 +30,16 @@ export interface HttpBindingOptions {
   readonly gateway: () => Promise<AcpGateway>;
   readonly guard: UpgradeGuard;
   readonly access: OpenAccess;
+  /** Beginning of the IDs of connections, by which other gateways find this one. Empty by default. */
+  readonly idPrefix?: string;
+}
+
+/** A POST request. */
+export interface PostedMessage {
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+  /** IP address of the client. */
+  readonly address: string;
 }
 
 /** Response to a POST request. */
@@ -76,6 +86,11 @@ export class AcpHttpBinding {
     return guard.authenticate(request, null, guard.callerOf(request));
   }
 
+  /** Returns the client's IP address. */
+  addressOf(request: IncomingMessage): string {
+    return this.#options.guard.callerOf(request);
+  }
+
   /** Returns the maximum size of a request's body in bytes. It is lower for unauthenticated clients. */
   bodyLimit(headers: IncomingHttpHeaders, caller: Authenticated | null): number {
     const connection = this.#connections.get(headerOf(headers, CONNECTION_HEADER) ?? "")?.connection;
@@ -88,15 +103,14 @@ export class AcpHttpBinding {
    *
    * @throws GatewayError INVALID_MESSAGE if a header is missing or invalid, NOT_FOUND if the connection does not exist
    */
-  async post(request: IncomingMessage, body: Buffer, caller: Authenticated | null): Promise<PostAnswer> {
-    const { headers } = request;
+  async post({ headers, body, address }: PostedMessage, caller: Authenticated | null): Promise<PostAnswer> {
     const message = readRpcMessage(body);
     if (message.kind === "refused") return { status: 400, json: refusalFrame(message.id, message.refusal) };
     if (message.kind === "request" && message.method === "initialize") {
       if (headers[CONNECTION_HEADER] !== undefined)
         throw misplaced(CONNECTION_HEADER, "must be omitted, because initialize opens a new connection");
       if (message.id === null) throw invalidField("/id", "must not be null");
-      return this.#open(message, caller, this.#options.guard.callerOf(request));
+      return this.#open(message, caller, address);
     }
     const { channel, connection } = this.#find(headers, caller);
     checkSession(message, headers);
@@ -151,7 +165,8 @@ export class AcpHttpBinding {
 
   async #open(message: RpcMessage, caller: Authenticated | null, address: string): Promise<PostAnswer> {
     const gateway = await this.#options.gateway();
-    const connectionId = randomUUID();
+    const clientId = randomUUID();
+    const connectionId = `${this.#options.idPrefix ?? ""}${clientId}`;
     const channel = new HttpChannel({
       address,
       onClosed: () => {
@@ -160,7 +175,7 @@ export class AcpHttpBinding {
         void channel.over().then(() => this.#channels.delete(channel));
       },
     });
-    const connection = gateway.connect(connectionId, channel, caller);
+    const connection = gateway.connect(clientId, channel, caller);
     this.#channels.add(channel);
     this.#connections.set(connectionId, { channel, connection, openedBy: caller?.membership ?? null });
     const answer = channel.next();

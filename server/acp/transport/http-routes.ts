@@ -13,8 +13,18 @@ import { type AcpHttpBinding, CONNECTION_HEADER } from "./http-binding.ts";
 const JSON_TYPE = "application/json";
 const METHODS = "DELETE, GET, POST";
 
+/** A method of the binding that may have to ask another gateway. */
+type Awaitable<Method extends (...args: never[]) => unknown> = (
+  ...args: Parameters<Method>
+) => ReturnType<Method> | Promise<ReturnType<Method>>;
+
+/** The binding of this gateway, or one that also finds the connections of other gateways. */
+export type AcpRequests = Pick<AcpHttpBinding, "authenticate" | "addressOf" | "post" | "closeAll"> & {
+  readonly [Name in "bodyLimit" | "get" | "delete"]: Awaitable<AcpHttpBinding[Name]>;
+};
+
 export interface AcpRoutesOptions {
-  readonly binding: AcpHttpBinding;
+  readonly binding: AcpRequests;
   /** Sends an error response. */
   readonly refuse: (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
   /** Called after each response, for metrics. */
@@ -36,7 +46,7 @@ export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: Acp
       if (request.method === "POST" && !isJson(request)) return refuseAs(415, "Send a message as application/json.", request, reply);
     });
     acp.addHook("preParsing", async (request, _reply, payload) => {
-      const most = binding.bodyLimit(request.headers, callerOf(request));
+      const most = await binding.bodyLimit(request.headers, callerOf(request));
       if (most === LIMITS.acpFrameBytes) return payload;
       if (Number(request.headers["content-length"]) > most) throw tooLarge(most);
       return limited(payload as Readable, most);
@@ -45,7 +55,8 @@ export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: Acp
       onOutcome({ operation: `Acp.${request.method.toLowerCase()}`, status: statusCode, durationMs: elapsedTime });
     });
     acp.post(SOCKETS.acp, async (request, reply) => {
-      const answer = await binding.post(request.raw, bodyOf(request), callerOf(request));
+      const posted = { headers: request.headers, body: bodyOf(request), address: binding.addressOf(request.raw) };
+      const answer = await binding.post(posted, callerOf(request));
       reply.code(answer.status);
       if (answer.status === 202) return reply.send();
       if (answer.connectionId !== undefined) reply.header(CONNECTION_HEADER, answer.connectionId);
@@ -55,14 +66,14 @@ export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: Acp
       if (!request.headers.accept?.toLowerCase().includes(SSE_TYPE)) return refuseAs(406, `Accept ${SSE_TYPE}.`, request, reply);
       const over = new AbortController();
       reply.raw.once("close", () => over.abort());
-      const stream = binding.get(request.headers, callerOf(request), { over: over.signal, destroy: () => reply.raw.destroy() });
+      const stream = await binding.get(request.headers, callerOf(request), { over: over.signal, destroy: () => reply.raw.destroy() });
       return reply
         .type(`${SSE_TYPE}; charset=utf-8`)
         .headers(STREAM_HEADERS)
         .send(Readable.from(stream, { objectMode: false }));
     });
     acp.delete(SOCKETS.acp, async (request, reply) => {
-      binding.delete(request.headers, callerOf(request));
+      await binding.delete(request.headers, callerOf(request));
       return reply.code(202).send();
     });
     acp.route({

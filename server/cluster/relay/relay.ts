@@ -11,6 +11,7 @@ import type { SessionList } from "../../sessions/session-list.ts";
 import type { Admission } from "../../websocket/admission.ts";
 import type { ClientConnection } from "../../websocket/client-connection.ts";
 import type { Heartbeat } from "../../websocket/heartbeat.ts";
+import { AcpRelay, type AcpRelayOptions } from "../acp/acp-relay.ts";
 import type { Cluster } from "../cluster.ts";
 import { SESSION } from "../sessions/session-ownership.ts";
 import { ClusterSessions } from "./cluster-sessions.ts";
@@ -36,6 +37,7 @@ export interface RelayOptions {
   readonly directory: SessionDirectory;
   readonly list: SessionList;
   readonly activity: ActivityFeed;
+  readonly acp: Pick<AcpRelayOptions, "http" | "loadGateway">;
 }
 
 /** Parameters: tenant, this gateway. */
@@ -47,6 +49,7 @@ const OWNERS = `
 export class Relay {
   readonly messages: MessageRelay;
   readonly requests: RequestRelay;
+  readonly acp: AcpRelay;
   readonly #options: RelayOptions;
   readonly #lifecycle = new Lifecycle();
   readonly #links: LinkServer;
@@ -60,6 +63,7 @@ export class Relay {
     this.messages = new MessageRelay(peers);
     this.requests = new RequestRelay({ peers, pipeline: operations, streams });
     this.#links = new LinkServer({ peers, messages: { ...messages, lifecycle: this.#lifecycle }, admission, heartbeat, members });
+    this.acp = new AcpRelay({ ...options.acp, cluster, peers, heartbeat, members, lifecycle: this.#lifecycle, log: messages.log });
     this.#sessions = new ClusterSessions({ peers, ownersOf, directory, list, feed: activity, broadcaster });
     activity.remote = this.#sessions;
     list.remote = this.#sessions;
@@ -71,12 +75,14 @@ export class Relay {
     const requests = new RequestServer({ gateways: cluster, pipeline: operations, lifecycle: this.#lifecycle, members, log: messages.log });
     cluster.peerServer.relay(REQUEST_PATH, { request: (request, response) => void requests.serve(request, response) });
     cluster.peerServer.relay(LINK_PATH, { upgrade: (request, socket, head) => this.#links.upgrade(request, socket as Socket, head) });
+    this.acp.open();
     return this.#sessions.start();
   }
 
   /** Closes the relayed connections that have joined a session. Their clients resume at its next owner. */
   evict(sessionId: string): void {
     this.#links.closeSession(sessionId);
+    this.acp.links.closeSession(sessionId);
   }
 
   /** Declines new work, which waits for the next owner, and sends `server_shutdown` to the clients of other gateways. */
@@ -87,7 +93,7 @@ export class Relay {
   }
 
   /** Closes every relayed connection. */
-  closeConnections(): Promise<void> {
-    return this.#links.closeAll();
+  async closeConnections(): Promise<void> {
+    await Promise.all([this.#links.closeAll(), this.acp.links.closeAll()]);
   }
 }
