@@ -163,7 +163,9 @@ export class Database {
   }
 
   #newPool(): pg.Pool {
-    const pool = new pg.Pool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000 });
+    // PostgreSQL overestimates small tables without statistics, and then compiles a short statement for seconds.
+    const onConnect = (client: pg.ClientBase) => client.query(configOf("SET jit = off", [], CONNECT_MS));
+    const pool = new pg.Pool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000, onConnect });
     // The pool drops a connection that has failed, and its statement is rejected.
     pool.on("error", () => undefined);
     pool.on("connect", (client) => client.on("error", () => undefined));
