@@ -33,7 +33,8 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkIssuers(config),
     checkAgents(config.agentsFile, env),
     checkRooms(config.roomsFile),
-    checkStore(config),
+    // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
+    cluster !== null && config.concordance === null ? [] : checkStore(config),
     checkDisk(config.dataDir),
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster)),
   ]);

@@ -21,6 +21,7 @@ const WATCH_MS = 2000;
 
 /** Invalidate the cursors of rooms and of configuration. Revisions skip those that clients may have seen after the backup. */
 const RENEWALS: readonly string[] = [
+  "UPDATE room_logs SET epoch = gen_random_uuid()",
   "UPDATE config_state SET id = gen_random_uuid(), revision = revision + 1000000, compacted_to = revision + 1000000",
 ];
 

@@ -19,6 +19,8 @@ interface ListSectionProperties<Item> {
   readonly matches?: (item: Item, search: string) => boolean;
   /** Button beside the title. */
   readonly action?: ComponentChildren;
+  /** Whether further items are not loaded. The title then has no count. */
+  readonly isPartial?: boolean;
   /** Last row. */
   readonly footer?: ComponentChildren;
   /** Draws an item. */
@@ -27,7 +29,7 @@ interface ListSectionProperties<Item> {
 
 /** A titled list with a search field if it is long. `find` in the address fills the field. */
 export function ListSection<Item>(properties: ListSectionProperties<Item>): JSX.Element {
-  const { title, description, list, empty, searchLabel, matches = () => true, action, footer, children } = properties;
+  const { title, description, list, empty, searchLabel, matches = () => true, action, isPartial, footer, children } = properties;
   const [search, setSearch] = useState(() => new URLSearchParams(location.search).get("find") ?? "");
   const items = list.value ?? [];
   const isLong = searchLabel !== undefined && items.length >= SEARCHED_FROM;
@@ -36,7 +38,7 @@ export function ListSection<Item>(properties: ListSectionProperties<Item>): JSX.
     <section>
       <header class="list-header">
         <h2>
-          {title} {items.length > 0 && <span class="soft">{number(items.length)}</span>}
+          {title} {items.length > 0 && !isPartial && <span class="soft">{number(items.length)}</span>}
         </h2>
         {action}
       </header>

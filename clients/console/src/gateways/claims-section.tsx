@@ -39,6 +39,7 @@ export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[]
       list={claims}
       empty={text.noClaims}
       action={filter}
+      isPartial={claims.showMore !== null}
       footer={<MoreRow onClick={claims.showMore} />}
     >
       {(claim) => (

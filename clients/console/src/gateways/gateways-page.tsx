@@ -45,6 +45,7 @@ export function GatewaysPage(): JSX.Element {
         empty={text.none}
         searchLabel={text.find}
         matches={({ id, name, version, state }, search) => containsWords(`${id} ${name} ${version} ${text.states[state]}`, search)}
+        isPartial={list.showMore !== null}
         footer={<MoreRow onClick={list.showMore} />}
       >
         {(gateway) => <GatewayRow key={gateway.id} gateway={gateway} latestBeat={latestBeat} onDrain={() => setDrained(gateway)} />}

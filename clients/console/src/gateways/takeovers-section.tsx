@@ -18,7 +18,13 @@ const MOVES = 10;
 export function TakeoversSection(): JSX.Element {
   const takeovers = useWatched((page) => rest.gateways.listTakeovers(page), TAKEOVERS);
   return (
-    <ListSection title={text.takeovers} list={takeovers} empty={text.noTakeovers} footer={<MoreRow onClick={takeovers.showMore} />}>
+    <ListSection
+      title={text.takeovers}
+      list={takeovers}
+      empty={text.noTakeovers}
+      isPartial={takeovers.showMore !== null}
+      footer={<MoreRow onClick={takeovers.showMore} />}
+    >
       {(takeover) => <TakeoverRow key={takeover.gateway.id} takeover={takeover} isLatest={takeover === takeovers.value?.[0]} />}
     </ListSection>
   );
