@@ -129,6 +129,31 @@ test("a relayed client keeps its identity, receives a long replay, and resumes a
   expect(resumed).toMatchObject({ _meta: { resume: "continued", epoch: cursor.epoch } });
 });
 
+test("a gateway that drains finishes the turn of a relayed client, which then resumes at the next owner", async () => {
+  const cluster = await startTestCluster();
+  const agents = new ScriptedAgents();
+  const start = () => cluster.start({ withTokens: true, catalogue: agents.catalogue, env: { DRAIN_DELAY: "0" } });
+  const [owner, other] = [await start(), await start()];
+  const sessionId = await sessionAt(owner);
+  const direct = await RawClient.initialized(owner.url, { token: ADA });
+  const relayed = await RawClient.initialized(other.url, { token: ADA });
+  await relayed.result("session/resume", opening(sessionId));
+  const prompting = relayed.result("session/prompt", { sessionId, prompt: TEXT });
+  const turn = await agents.next();
+  owner.app.drain.begin();
+  expect((await direct.closed).code).toBe(CLOSE_CODES.SHUTDOWN);
+  await relayed.result("session/resume", opening(sessionId));
+  turn.complete();
+  expect(await prompting).toMatchObject({ stopReason: "end_turn" });
+  expect((await relayed.closed).code).toBe(CLOSE_CODES.SHUTDOWN);
+
+  const again = await RawClient.initialized(other.url, { token: ADA });
+  await again.result("session/resume", opening(sessionId));
+  const next = again.result("session/prompt", { sessionId, prompt: TEXT });
+  (await agents.next()).complete();
+  expect(await next).toMatchObject({ stopReason: "end_turn" });
+});
+
 test("each request of a connection over HTTP may go to another gateway", async () => {
   const { cluster, agents, a, b, c } = await stage();
   let requests = 0;

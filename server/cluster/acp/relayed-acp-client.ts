@@ -34,6 +34,7 @@ export class RelayedAcpClient implements AcpChannel, AcpRouting {
   readonly #numbers = new WeakMap<RpcRequest, number>();
   /** Resolves each probe that waits for its answer, the oldest first. */
   readonly #probes: (() => void)[] = [];
+  #isClosing = false;
 
   constructor({ clientId, address, idPrefix }: AcpLinkQuery, socket: AcpSocket, options: RelayedAcpClientOptions) {
     this.address = address;
@@ -60,6 +61,7 @@ export class RelayedAcpClient implements AcpChannel, AcpRouting {
   /** Closes the link if the client has a session open, after the answer to a prompt that has just ended. */
   async closeIfOpen(sessionId: string): Promise<void> {
     if (!this.#connection.sessions.has(sessionId)) return;
+    this.#isClosing = true;
     await this.#connection.answered();
     this.close(CLOSE_CODES.SHUTDOWN, "The session moves.");
   }
@@ -93,6 +95,8 @@ export class RelayedAcpClient implements AcpChannel, AcpRouting {
   }
 
   async call(request: RpcRequest, here: () => Promise<string>): Promise<string | null> {
+    // The session may be another gateway's by now. The end of the link answers the request.
+    if (this.#isClosing) return null;
     try {
       if (!this.#options.lifecycle.isEnding || this.#hasOpen(request)) return await here();
     } catch (error) {
