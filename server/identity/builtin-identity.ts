@@ -71,6 +71,7 @@ export class BuiltinIdentity implements TokenVerifier {
       claimNames: { tenant: "tenant_id", email: "email" },
       tenant: null,
       hasSignIn: true,
+      gateways: options.gateways,
       now,
     });
   }

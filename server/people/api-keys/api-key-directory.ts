@@ -2,6 +2,7 @@ import { timingSafeEqual } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import { AddressRanges } from "../../config/address-ranges.ts";
+import type { Gateways } from "../../foundation/gateways.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { CredentialAccess, type KeyAccess } from "../../request/membership.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
@@ -19,6 +20,8 @@ export interface ApiKeyDirectoryOptions {
   files: KeyFiles;
   members: Pick<MemberDirectory, "membership">;
   sessions: Pick<SessionDirectory, "openTenant" | "hasTenant">;
+  /** The gateways on which failed attempts count together. */
+  gateways?: Gateways;
   /** Returns the time in Unix milliseconds. */
   now: () => number;
   /** Logs a failure that is not reported to any client. */
@@ -44,10 +47,11 @@ export class ApiKeyDirectory implements KeyAuthenticator {
   readonly #options: ApiKeyDirectoryOptions;
   /** By ID, the least recently read first. */
   readonly #known = new Map<string, Promise<KnownKey>>();
-  readonly #attempts = new AttemptLimiter(() => performance.now());
+  readonly #attempts: AttemptLimiter;
 
   constructor(options: ApiKeyDirectoryOptions) {
     this.#options = options;
+    this.#attempts = new AttemptLimiter(() => performance.now(), options.gateways, "api-keys");
   }
 
   authenticate(token: string, address: string): Promise<Authenticated> | null {

@@ -1,8 +1,11 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { ALONE, type Gateways } from "../../foundation/gateways.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 
 /** Maximum number of tracked addresses. The least recently active one is dropped first. */
 const REMEMBERED_ADDRESSES = 10_000;
+/** Maximum number of failures in a second that other gateways are told of, so that strangers cannot flood the database. */
+const SHARED_PER_SECOND = 50;
 
 /** Attempts of an address. */
 interface Address {
@@ -16,15 +19,28 @@ interface Address {
 
 /**
  * Limits failed attempts to authenticate per address in a sliding window. At most as many attempts run concurrently as may fail; the
- * others wait, so that many users behind one address are not mistaken for an attacker.
+ * others wait, so that many users behind one address are not mistaken for an attacker. In a cluster, the failures on all gateways count.
  */
 export class AttemptLimiter {
   readonly #now: () => number;
   readonly #addresses = new Map<string, Address>();
+  readonly #gateways: Pick<Gateways, "publish">;
+  readonly #topic: string;
+  /** Number of failures that were shared in the current second. */
+  #shared = { second: 0, count: 0 };
 
-  /** @param now returns monotonic time in ms */
-  constructor(now: () => number) {
+  /**
+   * @param now returns monotonic time in ms
+   * @param name identifies the limiter on all gateways
+   */
+  constructor(now: () => number, gateways: Pick<Gateways, "publish" | "subscribe"> = ALONE, name = "") {
     this.#now = now;
+    this.#gateways = gateways;
+    this.#topic = `failed-attempt/${name}`;
+    gateways.subscribe<string>(this.#topic, (address) => {
+      const known = this.#recall(address);
+      known.failures = [...known.failures, now()].slice(-LIMITS.authenticationAttempts);
+    });
   }
 
   /**
@@ -41,13 +57,22 @@ export class AttemptLimiter {
     try {
       return await attempt();
     } catch (error) {
-      if (isFault(error)) known.failures.push(begun);
+      if (isFault(error)) {
+        await this.#share(address);
+        known.failures.push(begun);
+      }
       throw error;
     } finally {
       known.pending--;
       for (const wake of known.waiting.splice(0)) wake();
       if (known.pending === 0 && known.failures.length === 0 && known.waiting.length === 0) this.#addresses.delete(address);
     }
+  }
+
+  async #share(address: string): Promise<void> {
+    const second = Math.floor(this.#now() / 1000);
+    if (second !== this.#shared.second) this.#shared = { second, count: 0 };
+    if (++this.#shared.count <= SHARED_PER_SECOND) await this.#gateways.publish(this.#topic, address);
   }
 
   /** Whether another attempt may run now. */

@@ -1,5 +1,6 @@
 import { errors, type JWTPayload, jwtVerify } from "jose";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Gateways } from "../../foundation/gateways.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { Claims } from "../../request/membership.ts";
 import { truncate } from "../../security/error-message.ts";
@@ -22,6 +23,8 @@ export interface JwtVerifierOptions {
   binding?: IssuerBinding;
   /** Whether the tokens tell how and when the user signed in, and in which session. */
   hasSignIn?: boolean;
+  /** The gateways on which failed attempts count together. */
+  gateways?: Gateways | undefined;
   /** Unix milliseconds. */
   now: () => number;
 }
@@ -35,11 +38,12 @@ export class JwtVerifier implements TokenVerifier {
   readonly #options: JwtVerifierOptions;
   readonly #issuers: string[];
   readonly #cache = new TokenCache();
-  readonly #attempts = new AttemptLimiter(() => performance.now());
+  readonly #attempts: AttemptLimiter;
   readonly #sweep: NodeJS.Timeout;
 
   constructor(options: JwtVerifierOptions) {
     this.#options = options;
+    this.#attempts = new AttemptLimiter(() => performance.now(), options.gateways, options.issuer);
     this.#issuers = spellings(options.issuer);
     this.#sweep = setInterval(() => this.#cache.sweep(options.now()), SWEEP_MS).unref();
   }

@@ -56,6 +56,7 @@ async function openVerifier(
     claimNames: { tenant: config.authTenantClaim, email: config.authEmailClaim },
     tenant: config.authTenant,
     binding,
+    gateways,
     now,
   });
 }
