@@ -134,7 +134,15 @@ export function createServices(core: Core, parts: SessionParts): Services {
   });
   const apiKeyStore = new ApiKeyStore(storage);
   const keyFiles = new KeyFiles(storage.layout.apiKeys);
-  const apiKeys = new ApiKeyDirectory({ store: apiKeyStore, files: keyFiles, members, sessions: directory, gateways: core.gateways, now, warn });
+  const apiKeys = new ApiKeyDirectory({
+    store: apiKeyStore,
+    files: keyFiles,
+    members,
+    sessions: directory,
+    gateways: core.gateways,
+    now,
+    warn,
+  });
   const configStore = createConfigStore(core);
   const configuration = new ConfigurationService({ store: configStore, sessions: parts.records, warn });
   const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys);

@@ -6,7 +6,9 @@ import { applyExpectedFailures, type ExpectedFailure, type ReportedOutcome } fro
 import { runChecks } from "../../../conformance/runner/run-checks.ts";
 import { selectChecks } from "../../../conformance/runner/select-checks.ts";
 import type { Spec } from "../../../conformance/spec/spec.ts";
+import { OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
 import { StartedTarget } from "../../../conformance/target/started-target.ts";
+import type { Target } from "../../../conformance/target/target.ts";
 
 export interface ClusterRun {
   readonly spec: Spec;
@@ -29,10 +31,7 @@ export async function runOnCluster({ spec, postgresUrl, only, replacements, onRe
   const profiles = spec.profiles.filter((profile) => !profile.startsWith("concordance"));
   const lists = await Promise.all(["../../../conformance/expected-failures.json", "expected-failures.json"].map(readExpected));
   const replace = replacements === undefined ? [] : ["--replace", replacements];
-  const target = await StartedTarget.start({
-    gateway: [process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace],
-    concordance: null,
-  });
+  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace]);
   const results: ReportedOutcome[] = [];
   try {
     let checks = selectChecks(await loadChecks(), profiles, only);
@@ -54,6 +53,17 @@ export async function runOnCluster({ spec, postgresUrl, only, replacements, onRe
     await target.end();
   }
   return results;
+}
+
+/** Returns a target whose configuration is in PostgreSQL, except for the checks that stop Concordance. */
+async function startTarget(gateway: readonly string[]): Promise<Target> {
+  const usual = await StartedTarget.start({ gateway, concordance: null });
+  const withConcordance = await StartedTarget.start({ gateway, concordance: OWN_CONCORDANCE });
+  return {
+    parallel: usual.parallel,
+    servers: (needs) => (needs.nodes === undefined ? usual : withConcordance).servers(needs),
+    end: async () => void (await Promise.all([usual.end(), withConcordance.end()])),
+  };
 }
 
 async function readExpected(path: string): Promise<ExpectedFailure[]> {

@@ -21,7 +21,7 @@ import { queryOnce } from "../postgres.ts";
 const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
 const GATEWAYS = 3;
 /** Time between the start of a gateway and the next replacement, in ms. */
-const REPLACE_MS = 4000;
+const REPLACE_MS = 10_000;
 /** Maximum number of gateways that wait for their last connections. */
 const RETIRING = 4;
 
