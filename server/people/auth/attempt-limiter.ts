@@ -7,6 +7,13 @@ const REMEMBERED_ADDRESSES = 10_000;
 /** Maximum number of failures in a second that other gateways are told of, so that strangers cannot flood the database. */
 const SHARED_PER_SECOND = 50;
 
+/** News of a failed attempt. */
+interface SharedFailure {
+  readonly address: string;
+  /** Unix milliseconds. */
+  readonly begunAt: number;
+}
+
 /** Attempts of an address. */
 interface Address {
   /** Start times of failed attempts. */
@@ -37,9 +44,10 @@ export class AttemptLimiter {
     this.#now = now;
     this.#gateways = gateways;
     this.#topic = `failed-attempt/${name}`;
-    gateways.subscribe<string>(this.#topic, (address) => {
+    gateways.subscribe<SharedFailure>(this.#topic, ({ address, begunAt }) => {
       const known = this.#recall(address);
-      known.failures = [...known.failures, now()].slice(-LIMITS.authenticationAttempts);
+      // The window ends at the same time on all gateways, so that `retryAfterMs` holds for each.
+      known.failures = [...known.failures, now() - Math.max(Date.now() - begunAt, 0)].slice(-LIMITS.authenticationAttempts);
     });
   }
 
@@ -58,7 +66,7 @@ export class AttemptLimiter {
       return await attempt();
     } catch (error) {
       if (isFault(error)) {
-        await this.#share(address);
+        await this.#share(address, begun);
         known.failures.push(begun);
       }
       throw error;
@@ -69,10 +77,12 @@ export class AttemptLimiter {
     }
   }
 
-  async #share(address: string): Promise<void> {
+  async #share(address: string, begun: number): Promise<void> {
     const second = Math.floor(this.#now() / 1000);
     if (second !== this.#shared.second) this.#shared = { second, count: 0 };
-    if (++this.#shared.count <= SHARED_PER_SECOND) await this.#gateways.publish(this.#topic, address);
+    if (++this.#shared.count > SHARED_PER_SECOND) return;
+    const failure: SharedFailure = { address, begunAt: Math.floor(Date.now() - (this.#now() - begun)) };
+    await this.#gateways.publish(this.#topic, failure);
   }
 
   /** Whether another attempt may run now. */
