@@ -93,7 +93,8 @@ test("a number of JSON-RPC that one of the protocols has given a meaning is not 
 
 test("a refusal that the caller must mend is not worth repeating", () => {
   for (const [code, { status, retryable }] of Object.entries(ERROR_CODES)) {
-    if (status >= 500 || status === 429) expect([code, retryable]).toEqual([code, true]);
+    // A request whose outcome is unknown may have taken effect.
+    if (status >= 500 || status === 429) expect([code, retryable]).toEqual([code, code !== "OUTCOME_UNKNOWN"]);
     if (status < 409) expect([code, retryable]).toEqual([code, false]);
   }
 });
