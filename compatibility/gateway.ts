@@ -1,6 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+
+/** Folder of this version. */
+export const CHECKOUT = fileURLToPath(new URL("..", import.meta.url));
 
 const LISTENS = /listens on (http:\/\/\S+)/;
 

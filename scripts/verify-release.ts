@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 
 /*
  * Runs in full, and with new seeds, the checks of which `.ci/run` runs a sample: `npm run verify:release [-- SEED]`. Takes about
- * half an hour.
+ * an hour.
  */
 
 const seed = Number(process.argv[2] ?? randomInt(10_000, 1_000_000_000));
@@ -11,6 +11,9 @@ const SCRIPTS = [
   ["conformance:all"],
   ["conformance:mutants"],
   ["simulate", "--", "--from", String(seed), "--seeds", "4000"],
+  ["simulate:cluster", "--", "--seed", String(seed), "--seeds", "10000"],
+  ["conformance:cluster"],
+  ["test:cluster", "--", "cluster/faults"],
   ["concordance:chaos", "--", "--seconds", "300", "--seed", String(seed)],
   ["test:long", "--", "server/jobs/kills", "server/e2e/mixed-load", "server/e2e/crash", "concordance/differential"],
 ];
@@ -20,7 +23,7 @@ const failed = SCRIPTS.filter((script) => {
   return (
     spawnSync("npm", ["run", "--silent", ...script], {
       stdio: "inherit",
-      env: { ...process.env, KILLS: "50", SEQUENCES: "200", SEED: String(seed) },
+      env: { ...process.env, KILLS: "50", ROUNDS: "10", SEQUENCES: "200", SEED: String(seed) },
     }).status !== 0
   );
 });
