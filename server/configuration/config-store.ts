@@ -109,7 +109,9 @@ export class ConfigStore {
 
   /** Time to wait for the embedded Concordance, in ms. Only its first start gets the full time: after a crash it may never serve. */
   get #startLimit(): number {
-    return this.#isEmbedded && !this.#own?.hasFailed ? OWN_START_MS : LIMITS.configTimeout;
+    // In a cluster, opening only loads code.
+    const isSlow = this.#isEmbedded ? !this.#own?.hasFailed : this.#options.gateways?.isCluster;
+    return isSlow ? OWN_START_MS : LIMITS.configTimeout;
   }
 
   #opened(): Promise<OpenStore> {

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { GatewayError } from "../request/gateway-error.ts";
+import { startTimeLimit } from "./time-limit.ts";
 
 export function unavailable(): GatewayError {
   return new GatewayError("CONFIG_UNAVAILABLE", "The configuration store is unavailable. Retry later.");
@@ -19,10 +20,10 @@ export function noEntry(): GatewayError {
 /** @throws GatewayError CONFIG_UNAVAILABLE when it takes longer than `limit`, in ms */
 export async function inTime<Result>(work: Promise<Result>, limit: number = LIMITS.configTimeout): Promise<Result> {
   const { promise, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => reject(unavailable()), limit);
+  const cancel = startTimeLimit(limit, () => reject(unavailable()));
   try {
     return await Promise.race([work, promise]);
   } finally {
-    clearTimeout(timer);
+    cancel();
   }
 }

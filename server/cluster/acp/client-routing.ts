@@ -4,6 +4,7 @@ import type { RpcRequest } from "../../acp/json-rpc.ts";
 import { type Peer, Unreachable } from "../../foundation/gateways.ts";
 import type { Logger } from "../../observability/logger.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
+import { syncBefore } from "../configuration/sync-before.ts";
 import type { PeerAccess } from "../relay/peer-access.ts";
 import { opensSession, sessionIn } from "./acp-link-protocol.ts";
 import { AcpOwnerLink } from "./acp-owner-link.ts";
@@ -33,7 +34,7 @@ export class ClientRouting implements AcpRouting {
   }
 
   call(request: RpcRequest, here: () => Promise<string>): Promise<string | null> {
-    return this.#order.start(this.#peers.gateways.sync(), () => this.#route(request, here));
+    return this.#order.start(syncBefore(request.method, this.#peers.gateways), () => this.#route(request, here));
   }
 
   pass(message: Passed, here: () => Promise<void>): Promise<void> {

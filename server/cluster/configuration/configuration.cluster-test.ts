@@ -1,8 +1,9 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
 import { RawClient } from "../../acp/testing/raw-client.ts";
 import { ConcordanceCluster } from "../../testing/concordance-process.ts";
 import type { TestGateway } from "../../testing/test-gateway.ts";
+import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 const ADA = "acme~ada";
@@ -55,4 +56,29 @@ test.each(["the database", "Concordance"])("with %s, gateways read, push and rec
   expect(actors.slice(0, 10)).toEqual(Array(5).fill(inTurn).flat());
   expect(actors.slice(10).sort()).toEqual([...inTurn, ...inTurn].sort());
   expect((await cluster.query("SELECT FROM config_entries")).length).toBe(nodes === null ? 3 : 0);
+});
+
+test("while the database is away, requests for configuration fail as such and change nothing", async () => {
+  const cluster = await startTestCluster();
+  const proxy = await startCuttingProxy(cluster.databaseUrl);
+  const gateway = await cluster.start({ withTokens: true, env: { DATABASE_URL: proxy.url } });
+  onTestFinished(async () => {
+    proxy.restore();
+    await gateway.close();
+    await proxy.close();
+  });
+  const client = await connect(gateway);
+  await client.result("config/set", { scope, key: "limit", value: 1 });
+  proxy.cut();
+  const [patched, refusal] = await Promise.all([
+    gateway.request("PATCH", "/api/v1/settings", { token: ADA, body: { settings: { limit: 2 } } }),
+    client.refusal("config/set", { scope, key: "limit", value: 3 }),
+  ]);
+  expect([patched.status, await patched.text(), refusal]).toEqual([
+    503,
+    expect.stringContaining("CONFIG_UNAVAILABLE"),
+    "CONFIG_UNAVAILABLE",
+  ]);
+  proxy.restore();
+  expect(await client.result("config/get", { scope, key: "limit" })).toMatchObject({ value: 1, version: 1 });
 });

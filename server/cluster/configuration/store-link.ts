@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ConnectionError, OutcomeUnknownError } from "#concordance-client";
 import type { ConnectionState } from "../../configuration/store-connection.ts";
+import { startTimeLimit } from "../../configuration/time-limit.ts";
 
 export interface StoreLinkOptions {
   /** Runs a statement once. */
@@ -10,6 +11,13 @@ export interface StoreLinkOptions {
   readonly onState: (state: ConnectionState) => void;
 }
 
+/** Time limit of a call. */
+interface Limit {
+  readonly isOver: boolean;
+  readonly over: Promise<void>;
+}
+
+const LATE = "The database did not answer in time.";
 /** Delay before a statement is sent again, in ms. */
 const PAUSE_MS = 100;
 /** Errors which prove that a statement had no effect: it was not sent, or the server does not accept writes at present. */
@@ -30,55 +38,63 @@ export class StoreLink {
   }
 
   /** Runs a statement that may be repeated. @throws ConnectionError */
-  async read<Result>(sql: string, params: unknown[], deadline = this.#deadline()): Promise<Result> {
-    let cause: unknown;
-    while (!this.#isClosed && performance.now() < deadline) {
-      try {
-        return await this.#attempt<Result>(sql, params, deadline);
-      } catch (error) {
-        cause = error;
-        await pause(deadline);
-      }
-    }
-    throw new ConnectionError("The database did not answer in time.", { cause });
+  read<Result>(sql: string, params: unknown[]): Promise<Result> {
+    return this.#limited((limit) => this.#repeat(sql, params, limit));
   }
 
   /** Runs a statement at most once. @throws ConnectionError if it had no effect; OutcomeUnknownError */
-  async write<Result>(sql: string, params: unknown[]): Promise<Result> {
-    const deadline = this.#deadline();
-    for (;;) {
-      // A write that is not sent has a known outcome.
-      if (this.#isReachable !== true || this.#isClosed) await this.read("SELECT true AS result", [], deadline);
-      try {
-        return await this.#attempt<Result>(sql, params, deadline);
-      } catch (error) {
-        if (!NOT_APPLIED.test(String((error as { code?: unknown }).code))) throw new OutcomeUnknownError("a write", error as Error);
-        await pause(deadline);
-        if (performance.now() >= deadline) throw new ConnectionError("The database did not accept the write in time.", { cause: error });
+  write<Result>(sql: string, params: unknown[]): Promise<Result> {
+    return this.#limited(async (limit) => {
+      for (;;) {
+        // A write that is not sent has a known outcome.
+        if (this.#isReachable !== true || this.#isClosed) await this.#repeat("SELECT true AS result", [], limit);
+        try {
+          return await this.#attempt<Result>(sql, params, limit);
+        } catch (error) {
+          if (!NOT_APPLIED.test(String((error as { code?: unknown }).code))) throw new OutcomeUnknownError("a write", error as Error);
+          await delay(PAUSE_MS);
+          if (limit.isOver) throw new ConnectionError("The database did not accept the write in time.", { cause: error });
+        }
       }
-    }
+    });
   }
 
   close(): void {
     this.#isClosed = true;
   }
 
-  #deadline(): number {
-    return performance.now() + this.#options.timeoutMs();
+  async #limited<Result>(call: (limit: Limit) => Promise<Result>): Promise<Result> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const limit = { isOver: false, over: promise };
+    const cancel = startTimeLimit(this.#options.timeoutMs(), () => {
+      limit.isOver = true;
+      resolve();
+    });
+    return call(limit).finally(cancel);
   }
 
-  async #attempt<Result>(sql: string, params: unknown[], deadline: number): Promise<Result> {
-    const late = Promise.withResolvers<never>();
-    const timer = setTimeout(() => late.reject(new Error("The database did not answer in time.")), deadline - performance.now());
+  async #repeat<Result>(sql: string, params: unknown[], limit: Limit): Promise<Result> {
+    let cause: unknown;
+    while (!this.#isClosed && !limit.isOver) {
+      try {
+        return await this.#attempt<Result>(sql, params, limit);
+      } catch (error) {
+        cause = error;
+        await Promise.race([delay(PAUSE_MS), limit.over]);
+      }
+    }
+    throw new ConnectionError(LATE, { cause });
+  }
+
+  async #attempt<Result>(sql: string, params: unknown[], { over }: Limit): Promise<Result> {
     try {
-      const [row] = (await Promise.race([this.#options.run(sql, params), late.promise])) as [{ result: Result }];
+      const rows = await Promise.race([this.#options.run(sql, params), over]);
+      if (rows === undefined) throw new Error(LATE);
       this.#report(null);
-      return row.result;
+      return (rows[0] as { result: Result }).result;
     } catch (error) {
       this.#report((error as Error).message);
       throw error;
-    } finally {
-      clearTimeout(timer);
     }
   }
 
@@ -88,8 +104,4 @@ export class StoreLink {
     this.#isReachable = isReachable;
     this.#options.onState({ isReachable, hasLost: !isReachable, problem });
   }
-}
-
-function pause(deadline: number): Promise<void> {
-  return delay(Math.max(0, Math.min(PAUSE_MS, deadline - performance.now())));
 }

@@ -7,6 +7,7 @@ import type { Authenticated } from "../../people/access/open-access.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { Membership } from "../../request/membership.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import { syncBefore } from "../configuration/sync-before.ts";
 import { OwnerRequest, whileAnswering } from "./owner-request.ts";
 import { outcomeUnknown } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
@@ -33,7 +34,7 @@ export class RequestRelay {
 
   async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
     // Probes and public pages must not wait for the database.
-    if (row.authenticated) await this.#options.peers.gateways.sync();
+    if (row.authenticated) await syncBefore(row.permission, this.#options.peers.gateways);
     return this.#options.pipeline.authenticate(row, headers, address);
   }
 
