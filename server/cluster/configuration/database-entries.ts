@@ -45,7 +45,7 @@ type Row = Omit<Entry, "value"> & { readonly value: string };
 
 const ENTRY = `json_build_object('namespace', namespace, 'key', key, 'value', value, 'version', version, 'revision', revision,
   'updatedBy', updated_by, 'updatedAt', updated_at, 'expiresAt', expires_at)`;
-const IS_VISIBLE = "value IS NOT NULL AND (expires_at IS NULL OR expires_at > config_now())";
+const IS_VISIBLE = "value IS NOT NULL AND (expires_at IS NULL OR expires_at > (SELECT config_now()))";
 /** `items` is null if the values exceed `$3` bytes. */
 const MGET = `
   WITH found AS (

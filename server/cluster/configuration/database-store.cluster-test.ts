@@ -111,6 +111,22 @@ test("the database answers random calls, and calls at each limit, as Concordance
   expect([...codes].sort()).toEqual(["CAS_CONFLICT", "COMPACTED", "INVALID_JSON", "INVALID_REQUEST", "TOO_LARGE", "done"]);
 });
 
+test("no read is so costly that PostgreSQL compiles it, which takes longer than the read", async () => {
+  const database = new Database({ url: (await startTestCluster()).databaseUrl, name: "test", connections: 1 });
+  onTestFinished(() => database.close());
+  await migrate(database);
+  const costs: number[] = [];
+  const once: Database["once"] = async (sql, params) => {
+    const [row] = await database.query<{ "QUERY PLAN": [{ Plan: { "Total Cost": number } }] }>(`EXPLAIN (FORMAT JSON) ${sql}`, params);
+    costs.push(row?.["QUERY PLAN"][0].Plan["Total Cost"] ?? Number.NaN);
+    return database.query(sql, params);
+  };
+  const { client, history } = databaseStore({ database: { once }, gateways: ALONE, log, timeoutMs: () => 60_000 })(() => undefined);
+  await Promise.all([client.mget(large), client.list("tenant:a"), history.read("tenant:a", 0)]);
+  // The default of `jit_above_cost`.
+  expect(costs.map((cost) => cost < 100_000)).toEqual([true, true, true]);
+});
+
 test("an outage fails calls with their outcome, and subscribers then receive what differs although the history is gone", async () => {
   const cluster = await startTestCluster();
   const proxy = await startCuttingProxy(cluster.databaseUrl);
@@ -127,12 +143,18 @@ test("an outage fails calls with their outcome, and subscribers then receive wha
   const { revision: since } = await far.service.subscribe({ scope }, caller);
   expect(await far.service.get({ scope, key: "changed" }, caller)).toEqual({ value: 1, version: 1 });
 
-  const swallowed = proxy.swallowAnswers();
-  const unanswered = refusal(set("unanswered", 1, far));
-  await until("the write is applied", async () => (await cluster.query("SELECT FROM config_entries WHERE key = 'unanswered'")).length > 0);
-  await swallowed;
-  timeoutMs = 200;
-  proxy.cut();
+  // The write waits for the lock until its connection is cut, and is applied afterwards.
+  const holder = new Database({ url: cluster.databaseUrl, name: "test", connections: 1 });
+  onTestFinished(() => holder.close());
+  const { unanswered } = await holder.transaction(async (query) => {
+    await query("SELECT FROM config_state FOR UPDATE");
+    const unanswered = refusal(set("unanswered", 1, far));
+    const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+    await until("the write waits", async () => (await cluster.query(waiting)).length > 0);
+    timeoutMs = 200;
+    proxy.cut();
+    return { unanswered };
+  });
   expect(await unanswered).toMatchObject({ code: "CONFIG_UNAVAILABLE", data: { outcomeUnknown: true } });
   expect(await far.service.get({ scope, key: "changed" }, caller)).toEqual({ value: 1, version: 1, stale: true });
   const refused = await Promise.all([far.service.get({ scope, key: "kept" }, caller), set("kept", 2, far), far.store.check()].map(refusal));

@@ -17,14 +17,18 @@ interface Row extends Omit<HistoryPage, "changes"> {
   readonly changes: readonly (Omit<Change, "value"> & { readonly value: string | null; readonly origin: string | null })[];
 }
 
-/** A page ends with the revision in which it reaches `$3` changes or `$4` bytes. */
+/**
+ * A page ends with the revision in which it reaches `$3` changes or `$4` bytes. Without `LIMIT 1` the planner expects hundreds of rows of
+ * the state, and a cost for which it compiles the statement each time.
+ */
 const PAGE = `
   WITH first AS (
     SELECT revision, row_number() OVER page AS place, sum(octet_length(value)) OVER page AS bytes FROM (
       SELECT revision, position, value FROM config_changes WHERE root = ANY ($1) AND revision > $2 ORDER BY revision, position LIMIT $3
     ) AS next WINDOW page AS (ORDER BY revision, position)
-  ), reached AS (
-    SELECT coalesce((SELECT min(revision) FROM first WHERE place >= $3 OR bytes >= $4), revision) AS until FROM config_state
+  ), reached AS MATERIALIZED (
+    SELECT coalesce((SELECT min(revision) FROM first WHERE place >= $3 OR bytes >= $4), revision) AS until, *
+    FROM (SELECT * FROM config_state LIMIT 1) AS state
   )
   SELECT json_build_object(
     'clusterId', id, 'latest', revision, 'compactedTo', compacted_to, 'revision', until,
@@ -34,7 +38,7 @@ const PAGE = `
         'revision', revision, 'updatedBy', updated_by, 'updatedAt', updated_at, 'origin', origin) ORDER BY revision, position), '[]')
       FROM config_changes WHERE root = ANY ($1) AND revision > $2 AND revision <= until
     )
-  ) AS result FROM config_state, reached`;
+  ) AS result FROM reached`;
 
 /**
  * Reads the changes after a revision. Some are missing unless `hasAll` holds.

@@ -43,7 +43,7 @@ const WRITE = `
   CREATE FUNCTION config_write(
     ops text[], namespaces text[], keys text[], sort_keys bytea[], new_values text[], conditions bigint[], expiries bigint[],
     actor text, written_by text, most_changes bigint, most_bytes bigint
-  ) RETURNS json LANGUAGE plpgsql AS $$
+  ) RETURNS json LANGUAGE plpgsql SET jit = off AS $$
   DECLARE
     state config_state;
     stored config_entries;
