@@ -105,7 +105,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
         await services.search.resume(tenantId);
       }
     })
-    .then(() => services.memberships.fill())
+    // The registries of a cluster are never restored without the index, and each start would add to the log of changes.
+    .then(async () => void (await (core.gateways.isCluster ? services.memberships.complete() : services.memberships.fill())))
     .then(() => daily.run());
   logged(opening);
   const sweeping = setInterval(() => logged(daily.run()), daily.intervalMs).unref();

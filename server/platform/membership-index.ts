@@ -49,14 +49,14 @@ export class MembershipIndex {
 
   async #tenantsOf(userId: string): Promise<string[]> {
     const { database } = this.#options;
-    await this.#complete();
+    await this.complete();
     const sql = "SELECT tenant_id FROM memberships WHERE user_id = ? ORDER BY tenant_id";
     return (await database.query<{ tenant_id: string }>(sql, [userId])).map(({ tenant_id: tenantId }) => tenantId);
   }
 
   /** Whether no tenant has members. False if a registry cannot be read. */
   async isEmpty(): Promise<boolean> {
-    const isComplete = await this.#complete();
+    const isComplete = await this.complete();
     return isComplete && (await this.#options.database.query("SELECT 1 FROM memberships LIMIT 1", [])).length === 0;
   }
 
@@ -91,7 +91,7 @@ export class MembershipIndex {
   }
 
   /** Adds the members of all registries if that has never been completed. Returns whether it is now. */
-  async #complete(): Promise<boolean> {
+  async complete(): Promise<boolean> {
     const isComplete = async () => (await readFact(this.#options.database, "memberships")) !== null;
     if (await isComplete()) return true;
     await this.fill();

@@ -4,7 +4,10 @@ import { GatewayError } from "../request/gateway-error.ts";
 /** State of a tenant in which nothing runs. */
 export type ClosedState = Exclude<TenantState, "active">;
 
-/** A part of the gateway that keeps connections, work or data of tenants. Each method may be called again, also after a kill. */
+/**
+ * A part of the gateway that keeps connections, work or data of tenants. Each method may be called again, also after a kill. In a cluster,
+ * every gateway stops and resumes its parts, and one of them purges.
+ */
 export interface TenantPart {
   /** Identifies the part in the log and in the progress of a purge. */
   readonly name: string;

@@ -175,9 +175,11 @@ export class TenantIndexer {
     const { storage, warn } = this.#options;
     for (const sessionId of sessionIds) {
       if (this.#isStopped) break;
-      await storage
-        .applyJournal({ sessionId })
-        .catch((error: unknown) => warn(this.#tenantId, sessionId, "applying the journal failed", error));
+      await storage.applyJournal({ sessionId }).catch((error: unknown) => {
+        // The session is intact, and must not be left out of the index.
+        if (error instanceof StorageError && error.failure === "away") throw error;
+        warn(this.#tenantId, sessionId, "applying the journal failed", error);
+      });
     }
     return sessionIds;
   }

@@ -1,11 +1,9 @@
-import { spawn } from "node:child_process";
-import { randomBytes, randomUUID } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../generated/gateway/types.ts";
@@ -16,33 +14,19 @@ import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { S3Store } from "./objects/s3-store.ts";
 import { hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 import { testKills } from "./testing/kill-suite.ts";
+import { HOST, newBucketUrl, startS3Server } from "./testing/s3-server.ts";
 import { openUploads, testStore } from "./testing/store-suite.ts";
 
-const HOST = "127.0.0.1";
 let port = 0;
 let stop = () => {};
 
 beforeAll(async () => {
-  const server = spawn(process.env["GOFAKES3"] ?? "gofakes3", ["-backend", "memory", "-host", `${HOST}:0`], {
-    stdio: ["ignore", "ignore", "pipe"],
-  });
-  stop = () => server.kill("SIGKILL");
-  port = await new Promise((resolve, reject) => {
-    server.once("error", (cause) => reject(new Error("gofakes3 cannot be started. See docs/contributing.md.", { cause })));
-    server.once("exit", (code) => reject(new Error(`gofakes3 has ended with ${code}.`)));
-    createInterface({ input: server.stderr }).on("line", (line) => {
-      const found = /using port: (\d+)/.exec(line)?.[1];
-      if (found !== undefined) resolve(Number(found));
-    });
-  });
+  ({ port, stop } = await startS3Server());
 });
 afterAll(() => stop());
 
-/** Creates a bucket. Its URL names the endpoint and keys, so that the SDK looks for neither. */
-async function newUrl(at = port): Promise<string> {
-  const name = randomUUID();
-  expect((await fetch(`http://${HOST}:${port}/${name}`, { method: "PUT" })).status).toBe(200);
-  return `s3://test:test@${name}/my files?endpoint=http://${HOST}:${at}`;
+function newUrl(at = port): Promise<string> {
+  return newBucketUrl(port, at);
 }
 
 async function newBucket(at = port): Promise<BucketConfig> {

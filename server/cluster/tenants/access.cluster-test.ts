@@ -31,9 +31,10 @@ test("changes of roles, members, API keys and flags hold at all gateways once on
 
   await b.operator("PUT", "flags", { flags: [{ name: "tabs", percentage: 100 }] });
   for (const { ada } of all) expect((await ada("GET", "me/flags")).body).toEqual({ flags: ["tabs"] });
+  for (const client of [atB, atC]) await client.next("flags_changed");
   await c.operator("PUT", "flags", { flags: [] });
   for (const { ada } of all) expect((await ada("GET", "me/flags")).body).toEqual({ flags: [] });
-  for (const client of [atB, atC]) await client.next("flags_changed", ({ flags }) => flags.length === 0);
+  for (const client of [atB, atC]) await client.next("flags_changed");
 
   await manage({ action: "remove" });
   for (const { url } of all) expect(await apiOf(url, BOB)("GET", "sessions")).toMatchObject({ status: 403 });
@@ -123,6 +124,27 @@ test("of requests that race at three gateways, as many succeed as at one", async
   ]);
   await a.close();
   expect((await upgraded.ada("POST", "credentials/rotate", {})).body).toMatchObject({ keyId: "new", reencrypted: 3, unreadable: 0 });
+});
+
+test("a request with an Idempotency-Key can be repeated at another gateway once its own is gone, and not before", async () => {
+  const { cluster, a, b, c } = await startThreeGateways();
+  const create = ({ operator }: typeof a) => operator("POST", "tenants", { id: "initech" }, { "idempotency-key": "once" });
+  const [isHeld, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const holding = b.cluster.queue("tenants").run("initech", () => {
+    isHeld.resolve();
+    return released.promise;
+  });
+  await isHeld.promise;
+  const first = create(a);
+  await expect.poll(() => c.cluster.storage.query({ kind: "platform" }, "SELECT 1 FROM idempotent_requests", [])).toHaveLength(1);
+  expect(await create(c)).toMatchObject({ status: 409, body: { detail: expect.stringContaining("still being handled") } });
+
+  await cluster.declareGone(a);
+  expect((await first).status).toBeGreaterThanOrEqual(500);
+  released.resolve();
+  await holding;
+  expect((await create(c)).status).toBe(201);
+  expect((await create(b)).headers.get("idempotency-replayed")).toBe("true");
 });
 
 test("turns at three gateways reserve no more than the balance, and keep to a budget that one of them has stored", async () => {

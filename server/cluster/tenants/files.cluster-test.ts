@@ -1,9 +1,46 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { readObjects } from "../../config/objects.ts";
 import { ADA, apiOf, formWith } from "../../tenants/testing/test-tenants.ts";
-import { testSharedFiles } from "./testing/shared-files-suite.ts";
+import { beginAppending, FilesUser, hashOf } from "../../uploads/testing/files-gateway.ts";
+import { newBucketUrl, startS3Server } from "../../uploads/testing/s3-server.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
 
-testSharedFiles(async () => null);
+const STORES = process.env["GOFAKES3"] === undefined ? ["disk"] : ["disk", "S3"];
+
+async function newBucket() {
+  const { port, stop } = await startS3Server();
+  onTestFinished(stop);
+  return readObjects({ OBJECTS_URL: await newBucketUrl(port) }, []).bucket;
+}
+
+test.each(STORES)("%s: pieces of an upload may reach any gateway; shared content and the quota hold when gateways race", async (store) => {
+  const { all } = await startThreeGateways({ config: { bucket: store === "S3" ? await newBucket() : null, maxFileQuota: 1000 } });
+  const users = all.map(({ url }) => new FilesUser(url));
+  const [a, b, c] = users as [FilesUser, FilesUser, FilesUser];
+
+  const { id } = (await a.begin(15)).body;
+  await a.append(id, 0, "one");
+  const hanging = await beginAppending(b, id, 3, "two");
+  expect(await c.offset(id)).toBe(6);
+  expect((await c.append(id, 6, "three")).status).toBe(204);
+  expect(await hanging.status).toBe(409);
+  hanging.sending.destroy();
+  expect((await b.append(id, 6, "three")).status).toBe(409);
+  // The first gateway still has the hash of the first piece.
+  expect((await a.append(id, 11, "four")).status).toBe(204);
+  expect(await b.list()).toMatchObject([{ id, hash: hashOf("onetwothreefour") }]);
+
+  let kept = id;
+  for (let round = 0; round < 8; round++) {
+    const [added, removed] = await Promise.all([a.upload("onetwothreefour"), b.ask("DELETE", `/files/${kept}?permanent=true`)]);
+    expect([removed.status, (await c.content(added)).bytes.toString()]).toEqual([204, "onetwothreefour"]);
+    kept = added;
+  }
+
+  const racing = users.flatMap((user, at) => [user.post(`${at}`.repeat(400)), user.begin(400)]);
+  expect(await statusesOf(racing)).toEqual([201, 201, 413, 413, 413, 413]);
+  expect(await c.usage()).toMatchObject({ usedBytes: 815 });
+});
 
 test("a skill is there at all gateways, and keeps its archive while it is deleted and added at once", async () => {
   const { all, a, b, c } = await startThreeGateways();

@@ -33,10 +33,13 @@ test("an archive is imported into PostgreSQL and the shared folder, also after a
     logs.write = (sections) => write(sections).then(() => (attempts++ === 0 ? Promise.reject(new Error("Not yet.")) : undefined));
   }
   const { id } = await atA.call("POST", "imports", { fileId: await atA.upload(exported.archive) });
-  await expect.poll(async () => (await b.ada("GET", `imports/${id}`)).body.error, { timeout: 60_000 }).toBeDefined();
-  const job = (await b.ada("GET", `jobs/${id}`)).body;
-  if (job.state === "queued") await b.ada("POST", `jobs/${id}/retry`);
-  await expect.poll(async () => (await b.ada("GET", `imports/${id}`)).body.state, { timeout: 60_000 }).toBe("done");
+  const retried = async () => {
+    // Saves the delay before the second attempt.
+    if (attempts === 1) await b.ada("POST", `jobs/${id}/retry`);
+    return (await b.ada("GET", `imports/${id}`)).body.state;
+  };
+  await expect.poll(retried).toBe("done");
+  expect(attempts).toBeGreaterThan(1);
   await atA.call("DELETE", `files/${(await atA.items("files"))[0]?.id}`);
   expect(await cluster.query("SELECT FROM log WHERE log_id = $1 AND number > 1", [sessionId])).not.toEqual([]);
   expect(readFileSync(join(workspaceIn(cluster.filesDir), "plan.txt"), "utf8")).toBe("Größe");
