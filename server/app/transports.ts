@@ -38,7 +38,7 @@ export interface Transports {
   open(): Promise<void>;
   /** Rejects new work, and tells every client that the gateway shuts down. */
   announceShutdown(reason: string): void;
-  /** Closes the connections of this gateway's own clients, and rejects new ones. Other gateways and probes are still served. */
+  /** Closes the connections of this gateway's own clients, rejects new ones, and gives up its rooms. Other gateways are still served. */
   closePublicDoor(reason: string): Promise<void>;
   /** Closes the streams of a session, and the connections that other gateways relay to it. Their clients resume at its next owner. */
   evict(sessionId: string): void;
@@ -168,7 +168,7 @@ export async function createTransports(
       lifecycle.end();
       sockets.announceShutdown(reason);
       streams.announceShutdown(reason, NOT_RELAYED);
-      await Promise.all([...closePublic(), streams.closeAll(NOT_RELAYED)]);
+      await Promise.all([...closePublic(), streams.closeAll(NOT_RELAYED), services.rooms.handOver()]);
     },
     evict(sessionId) {
       relay?.evict(sessionId);

@@ -38,12 +38,16 @@ export function defineOwnerCall<Request, Result>(
       return { code: error.code, message: error.message };
     }
   };
+  const ask = ({ owner }: Elsewhere, request: unknown) => gateways.call<Outcome<Result>>(owner, `rooms.${name}`, request);
   const call = async (request: Parameters<typeof here>[0]): Promise<Outcome<Result>> => {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const found = await here(request).catch((error: unknown) => (error instanceof Elsewhere ? error : Promise.reject(error)));
       if (!(found instanceof Elsewhere)) return found;
       try {
-        return await gateways.call(found.owner, `rooms.${name}`, request);
+        // A gateway that is drained names any other one, which knows the owner.
+        return await ask(found, request).catch((error: unknown) =>
+          error instanceof Elsewhere ? ask(error, request) : Promise.reject(error),
+        );
       } catch (error) {
         if (!isMoving(error)) throw error;
       }

@@ -72,7 +72,6 @@ export class RoomDirectory {
     );
     gateways.serve<string>(LOAD, async (tenantId) => void (await this.of(tenantId)));
     gateways.serve<string>(SWEEP, (tenantId) => this.#sweep(tenantId));
-    gateways.onDrain(() => this.#handOver());
   }
 
   /**
@@ -140,6 +139,11 @@ export class RoomDirectory {
   /** Removes the events of a stopped tenant that are outside of its folder. */
   async purge(tenantId: string): Promise<void> {
     await this.#options.shared?.purge(tenantId);
+  }
+
+  /** Releases the rooms of all tenants. Their clients lose their connections, and resume at the next owner. */
+  async handOver(): Promise<void> {
+    await Promise.all([...this.#loaded.keys()].map((tenantId) => this.#unloadInBackground(tenantId, { isOffered: true })));
   }
 
   /** Unloads all rooms. Does not wait for those that are still loading, which have no events. */
@@ -210,11 +214,6 @@ export class RoomDirectory {
       await (this.isShared ? tenant.giveUp() : tenant.close());
       await this.#options.gateways.release(keyOf(tenantId));
     });
-  }
-
-  /** Releases the rooms of all tenants. Their clients lose their connections, and resume at the next owner. */
-  async #handOver(): Promise<void> {
-    await Promise.all([...this.#loaded.keys()].map((tenantId) => this.#unloadInBackground(tenantId, { isOffered: true })));
   }
 
   /** @param options `isOffered` to other gateways if agents have to continue there */

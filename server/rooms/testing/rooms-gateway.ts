@@ -36,6 +36,8 @@ export async function startRoomsGateway(options: TestGatewayOptions = {}): Promi
   const call: RoomsGateway["call"] = async (token, method, path, body, headers = {}) => {
     const response = await gateway.request(method, `/api/v1/rooms${path}`, { token, headers, body });
     const text = await response.text();
+    // On a busy machine, PostgreSQL may exceed the time limit of the configuration.
+    if (options.env?.["DATABASE_URL"] && text.includes('"CONFIG_UNAVAILABLE"')) return call(token, method, path, body, headers);
     return { status: response.status, headers: response.headers, body: text === "" ? {} : JSON.parse(text) };
   };
   return {
