@@ -3,14 +3,16 @@ import { answerJob } from "../rooms/agents/answer-job.ts";
 import { RoomAgents } from "../rooms/agents/room-agents.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
+import type { SessionParts } from "./session-parts.ts";
 
 /** Lets agents take part in the rooms of all tenants, and defines their jobs. */
 export function createRoomAgents(
   { storage, gateways, observer, now }: Core,
+  { owners }: SessionParts,
   { rooms, jobs, members, agentTurns }: Pick<Services, "rooms" | "jobs" | "members" | "agentTurns">,
 ): RoomAgents {
   const store = new AgentStore(storage, gateways.queue("room-agents"));
-  const agents = new RoomAgents({ directory: rooms, gateways, store, warn: observer.warn, now });
+  const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, warn: observer.warn, now });
   jobs.defineJob(
     answerJob({
       store,

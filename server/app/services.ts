@@ -247,7 +247,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     skills,
     search,
     rooms,
-    roomAgents: createRoomAgents(core, { rooms, jobs, members, agentTurns }),
+    roomAgents: createRoomAgents(core, parts, { rooms, jobs, members, agentTurns }),
     webhooks: createWebhooks(core, jobs, readers, secrets),
     automations,
     transfers: createTransfers(core, parts, { jobs, automations, configStore, members, roles, rooms, skills }),

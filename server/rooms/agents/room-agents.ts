@@ -1,11 +1,13 @@
 import type { RoomAgentState, Room as RoomResource } from "../../../generated/gateway/types.ts";
 import type { Room } from "../../../rooms/src/core/room.ts";
 import type { Gateways } from "../../foundation/gateways.ts";
+import { nullIfDeleted, stopTurn } from "../../sessions/owners/background-sessions.ts";
+import type { OwnerCalls, SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
 import type { RoomDirectory } from "../room-directory.ts";
 import type { TenantRooms } from "../tenant-rooms.ts";
 import { AgentListener } from "./agent-listener.ts";
-import { type AgentKey, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
+import { type AgentKey, type AgentProgress, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
 import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
 import { AGENT } from "./read-log.ts";
 import { type AgentEvent, sendOnce } from "./room-answer.ts";
@@ -13,6 +15,7 @@ import { type AgentEvent, sendOnce } from "./room-answer.ts";
 export interface RoomAgentsOptions {
   readonly directory: Pick<RoomDirectory, "use" | "onOpen">;
   readonly gateways: Gateways;
+  readonly sessions: Pick<OwnerCalls, "define">;
   readonly store: AgentStore;
   /** Logs a failure that is not reported to a client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
@@ -27,6 +30,7 @@ export class RoomAgents implements PlacedAgents {
   readonly find: OwnerCall<AgentKey, PlacedAgent | null>;
   readonly #options: RoomAgentsOptions;
   readonly #send: OwnerCall<{ key: AgentKey; event: AgentEvent; afterSeq: number }, null>;
+  readonly #stopTurn: SessionOperation<{ jobId: string; userId: string }, null>;
   /** The agents of each room, by type. */
   readonly #seats = new WeakMap<Room, Map<string, AgentListener>>();
   /** Stops the jobs that run on this gateway, each with the result of `idOf`. */
@@ -39,6 +43,11 @@ export class RoomAgents implements PlacedAgents {
     this.find = defineOwnerCall(options, "find-agent", async (tenant, key) => placedIn(tenant, key));
     this.#send = defineOwnerCall(options, "answer", async (tenant, { key, event, afterSeq }) => {
       if (placedIn(tenant, key) !== null) await sendOnce(tenant.rooms.find(key.roomId, null), event, afterSeq);
+      return null;
+    });
+    this.#stopTurn = options.sessions.define("rooms.stop-turn", async (session, { jobId, userId }) => {
+      const turn = session.state.active?.turn;
+      if (turn?.clientTurnId?.startsWith(jobId)) await stopTurn(session, turn.turnId, userId);
       return null;
     });
   }
@@ -120,11 +129,19 @@ export class RoomAgents implements PlacedAgents {
   }
 
   /** Stops the job of a former agent, on whichever gateway it runs, and deletes its progress. */
-  #remove(tenantId: string, key: AgentKey): Promise<void> {
+  async #remove(tenantId: string, key: AgentKey): Promise<void> {
     const { gateways, store } = this.#options;
     this.#stopJobs(idOf(tenantId, key));
     void gateways.publish(REMOVED, idOf(tenantId, key));
-    return store.change(tenantId, key, () => [deleteProgress(key)]);
+    let last = null as AgentProgress | null;
+    await store.change(tenantId, key, (progress) => {
+      last = progress;
+      return [deleteProgress(key)];
+    });
+    // While the job moves to another gateway, its turn continues without it.
+    if (!gateways.isCluster || !last?.turn || last.session === null) return;
+    const { id: sessionId, userId } = last.session;
+    await this.#stopTurn({ tenantId, sessionId, userId, jobId: last.turn.jobId }).catch(nullIfDeleted);
   }
 
   #stopJobs(agentId: string): void {
