@@ -15,6 +15,7 @@ import {
   trigger,
 } from "../../rooms/testing/rooms-gateway.ts";
 import { collect, nextEvent, openSocket } from "../../rooms/testing/socket-io-client.ts";
+import { apiOf, OPERATOR, whenPurged } from "../../tenants/testing/test-tenants.ts";
 import { SseClient } from "../../testing/sse-client.ts";
 import type { TestGatewayOptions } from "../../testing/test-gateway.ts";
 import { TransferClient } from "../../transfer/testing/transfer-client.ts";
@@ -81,7 +82,7 @@ test("clients of every protocol share events, people, inboxes and definitions, w
   await joinRoom(carol, "chat");
   await third.call(BOB, "PATCH", "/chat", { visibility: "private" });
   await carol.next("room_deleted");
-  await first.owner.ask({ type: "manage_members", action: "set_role", userId: "bob", role: "viewer" });
+  await second.owner.ask({ type: "manage_members", action: "set_role", userId: "bob", role: "viewer" });
   const denied = await upgrading.emitWithAck("dialogue:trigger", { roomId: "chat", event: "typing" });
   expect(denied).toMatchObject({ ok: false, code: "PERMISSION_DENIED" });
   const stranger = openSocket(second.url, { auth: { token: "nobody" } });
@@ -132,16 +133,22 @@ test("retention removes events from PostgreSQL, and the next owner knows the epo
   expect(await sweep(third)).toEqual([6]);
 });
 
-test("a gateway that does not own the rooms exports and imports them with their history", async () => {
-  const { first, second, add } = await start();
+test("a gateway that does not own the rooms exports and imports them with their history, and a purge removes them", async () => {
+  const { cluster, first, second, add, count } = await start({ config: { operators: ["olga"] } });
   for (const event of ["message", "typing", "message"]) await first.call(BOB, "POST", "/chat/events", { event, data: "Hello" });
   await first.call("globex~gus", "GET", "");
   const { archive } = await new TransferClient(second).export();
   expect((await new TransferClient(second, "globex~gus").import(archive)).problems).toEqual([]);
   await Promise.all([first.close(), second.close()]);
-  const gus = new TransferClient(await add(), "globex~gus");
+  const third = await add();
+  const gus = new TransferClient(third, "globex~gus");
   expect((await gus.items<RoomEvent>("rooms/chat/events")).map(({ seq, data }) => `${seq} ${data}`)).toEqual(["1 Hello", "3 Hello"]);
   expect(await gus.call("POST", "rooms/chat/events", { event: "message" })).toMatchObject({ seq: 4 });
+
+  const operator = apiOf(third.url, OPERATOR);
+  expect(await operator("POST", "tenants/globex/purge", { name: "globex" })).toMatchObject({ status: 202 });
+  await whenPurged(operator, "globex");
+  expect([await cluster.query("SELECT tenant_id FROM room_logs"), await count("room_events")]).toEqual([[{ tenant_id: "acme" }], 0]);
 });
 
 test("turns on a draining gateway answer in rooms that have moved, and stop when their agent is removed there", async () => {
