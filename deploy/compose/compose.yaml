@@ -46,7 +46,6 @@ x-database-environment: &database-environment
 services:
   gateway-1:
     <<: *gateway
-    build: { context: ../.., dockerfile: deploy/Dockerfile }
     hostname: gateway-1
     environment: { <<: *gateway-environment, PEER_URL: "http://gateway-1:8081" }
   gateway-2:

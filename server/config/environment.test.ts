@@ -324,6 +324,8 @@ test("all problems are reported at once", () => {
     AUTO_JOIN_ROLE: "king",
     ALLOWED_ORIGINS: "*,app.example.com",
     LOG_LEVEL: "loud",
+    DRAIN_DELAY: "3s",
+    DRAIN_TIME: "86400001",
     OTEL_EXPORTER_OTLP_ENDPOINT: "nowhere",
   };
   const problems = problemsOf(env);
@@ -333,6 +335,8 @@ test("all problems are reported at once", () => {
     "AUTH_URL",
     "AUTO_JOIN_ROLE",
     "DEV_MODE",
+    "DRAIN_DELAY",
+    "DRAIN_TIME",
     "HOST",
     "LOG_LEVEL",
     "OTEL_EXPORTER_OTLP_ENDPOINT",
