@@ -18,7 +18,7 @@ function offered(...words: string[]): string[] {
 }
 
 test.each([
-  [["c"], ["chat", "concordance", "completion", "config", "credentials"]],
+  [["c"], ["chat", "concordance", "completion", "config", "credentials", "cluster"]],
   [
     ["sessions", ""],
     ["list", "show", "export", "archive", "delete"],
