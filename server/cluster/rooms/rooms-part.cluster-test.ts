@@ -31,7 +31,8 @@ test("events, epochs and what retention has removed move into a cluster and back
 
   const cluster = await startTestCluster();
   const member = (await startRoomsGateway({ predefinedRooms, env: cluster.env })) as RoomsGateway & ClusterGateway;
-  const move = { filesDir: cluster.filesDir, query: member.cluster.database.query, tenantIds: ["acme", "empty"], report: () => undefined };
+  const { databaseUrl, filesDir } = cluster;
+  const move = { databaseUrl, filesDir, query: member.cluster.database.query, tenantIds: ["acme", "empty"], report: () => undefined };
   await ROOMS_PART.import({ ...move, dataDir: old.dataDir });
   await send(member, "chat", "message");
   await expectResumes(member, [1, 3]);
