@@ -26,7 +26,7 @@ import { GatewayError, invalidField } from "../request/gateway-error.ts";
 import type { HistoryService } from "../sessions/history/history-service.ts";
 import type { Broadcaster, Subscriber } from "../sessions/log/broadcaster.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
-import { sessionNotFound } from "../sessions/session-directory.ts";
+import { sessionNotFound } from "../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../sessions/session-runtime.ts";
 import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { AcpCaller } from "./acp-caller.ts";

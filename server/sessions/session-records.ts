@@ -1,5 +1,6 @@
 import type { Storage } from "../storage/storage.ts";
-import { type SessionDirectory, sessionNotFound } from "./session-directory.ts";
+import type { SessionDirectory } from "./session-directory.ts";
+import { sessionNotFound } from "./session-not-found.ts";
 import { fromRow, type SessionRecord, type SessionRow } from "./session-record.ts";
 
 /** Finds the records of sessions without loading the sessions, and so without owning them in a cluster. */

@@ -7,8 +7,8 @@ import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { OWN_FOLDER } from "../../configuration/config-store.ts";
 import { COMMANDS, NODE_ID } from "../../configuration/own-concordance.ts";
+import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";
-import type { DataPart } from "../move/data-part.ts";
 import { sortKey } from "./store-calls.ts";
 
 /** First line of `concordance dump`. */

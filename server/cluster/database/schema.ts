@@ -8,14 +8,7 @@ import { ROOM_TABLES } from "./tables/rooms.ts";
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
  * they are replaced one by one.
  */
-const MIGRATIONS: readonly string[] = [
-  [
-    // One line for each file of `tables/`.
-    CORE_TABLES,
-    CONFIGURATION_TABLES,
-    ROOM_TABLES,
-  ].join("\n"),
-];
+const MIGRATIONS: readonly string[] = [[CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n")];
 
 /** Key of the advisory lock that gateways take while they migrate. */
 const MIGRATION_LOCK = 0x64696d69;

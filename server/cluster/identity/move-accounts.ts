@@ -11,8 +11,8 @@ import { identityFolder } from "../../identity/identity-folder.ts";
 import { type Answers, OwnIdentity } from "../../identity/own-identity.ts";
 import { createLogger } from "../../observability/logger.ts";
 import { audienceFile } from "../../people/auth/audience-file.ts";
+import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";
-import type { DataPart } from "../move/data-part.ts";
 
 type Row = Record<string, unknown>;
 

@@ -8,9 +8,9 @@ import { Layout } from "../../storage/layout.ts";
 import type { Statement } from "../../storage/requests.ts";
 import { applyRoomSection, openRoomLog, selectRoomEvents } from "../../storage/room-database.ts";
 import { identityOf } from "../../storage/session-database.ts";
+import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";
 import { readLog } from "../logs/log-table.ts";
-import type { DataPart } from "../move/data-part.ts";
 import { LOCAL_LOG, type LocalLog, restoreState } from "./copy-statements.ts";
 import { PAGE_EVENTS, readSavedEvents, SAVED_LOG, type SavedLog } from "./room-table.ts";
 

@@ -1,6 +1,6 @@
+import type { DataPart } from "../database/data-part.ts";
 import { Database } from "../database/database.ts";
 import { migrate } from "../database/schema.ts";
-import type { DataPart } from "../move/data-part.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
 /** Moves one part between a data folder and a cluster. */

@@ -3,7 +3,7 @@ import type { Role } from "../../../generated/gateway/types.ts";
 import { createLogger } from "../../observability/logger.ts";
 import type { SessionFinder } from "../../request/authorize.ts";
 import { Member } from "../../request/membership.ts";
-import { sessionNotFound } from "../../sessions/session-directory.ts";
+import { sessionNotFound } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import type { ChangeRecorder } from "../change-recorder.ts";

@@ -5,7 +5,7 @@ import { GatewayError } from "../../request/gateway-error.ts";
 import type { Member } from "../../request/membership.ts";
 import type { Broadcaster, Subscriber } from "../log/broadcaster.ts";
 import type { SessionCall } from "../session-call.ts";
-import { sessionNotFound } from "../session-directory.ts";
+import { sessionNotFound } from "../session-not-found.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { OpenRequest } from "../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";

@@ -1,4 +1,4 @@
-import type { Query } from "../database/database.ts";
+import type { Query } from "./database.ts";
 
 /** Both sides of a move. No gateway runs on either. */
 export interface MoveContext {

@@ -1,0 +1,150 @@
+import { mkdir, readFile } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
+import type { DurableEvent } from "../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { TurnCredits } from "../billing/turn-charges.ts";
+import { replaceFile } from "../foundation/replace-file.ts";
+import type { OpenTurns } from "../storage/session-database.ts";
+import type { Storage } from "../storage/storage.ts";
+import type { Uploads } from "../uploads/uploads.ts";
+import { FileVersions } from "../workspace/file-versions.ts";
+import { copyKeptFile, keepFileOfAgent } from "../workspace/kept-files.ts";
+import { nullIfMissing } from "../workspace/workspace-path.ts";
+import type { AgentEnvironment } from "./agent/agent-driver.ts";
+import type { SettingsEventType } from "./agent/last-settings.ts";
+import type { Provisions } from "./agent/provisions.ts";
+import type { AttachmentStore } from "./attached-media.ts";
+import { EarlierConversation } from "./history/earlier-conversation.ts";
+import type { AgentHosts } from "./hosting/agent-hosts.ts";
+import type { SessionLog } from "./log/session-log.ts";
+import type { SessionRecord } from "./session-record.ts";
+import { SessionRuntime, type SessionRuntimeOptions } from "./session-runtime.ts";
+
+export interface SessionBuilderOptions {
+  storage: Storage;
+  uploads: Pick<Uploads, "use" | "read" | "withLocalFile">;
+  catalogue: AgentCatalogue;
+  provisions: Pick<Provisions, "collect">;
+  hosts: Pick<AgentHosts, "own" | "take" | "has" | "discard" | "podium">;
+  creditsFor: (record: SessionRecord, tenantId: string) => TurnCredits;
+  now: () => number;
+  /** See `SessionRuntimeOptions.onTurn`. */
+  onTurn: (tenantId: string, record: SessionRecord, turnId: string) => (outcome: string) => void;
+  /** Called when the activity of a session has changed. */
+  onActivity: (tenantId: string, session: SessionRuntime) => void;
+  /** See `SessionRuntimeOptions.onQueued`. */
+  onQueued: (sessionId: string, ...queued: Parameters<SessionRuntimeOptions["onQueued"]>) => void;
+  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Connects a session to its agent, files and credits. */
+export class SessionBuilder {
+  readonly #options: SessionBuilderOptions;
+  #isDraining = false;
+
+  constructor(options: SessionBuilderOptions) {
+    this.#options = options;
+  }
+
+  /** Lets no session that is built from now on start a turn. */
+  drain(): void {
+    this.#isDraining = true;
+  }
+
+  /** @param isNew whether its log is empty */
+  build(
+    tenantId: string,
+    record: SessionRecord,
+    log: SessionLog,
+    openTurns: SessionRuntimeOptions["openTurns"] & Pick<OpenTurns, "hasRunTurns">,
+    isNew: boolean,
+  ): SessionRuntime {
+    const { storage, catalogue, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
+    // In a cluster, agents end with their gateway, because another one takes its sessions over.
+    const entry = storage.layout.hasCopies ? null : catalogue.outliving(record.agentType);
+    const warn = (message: string, error: unknown) => this.#options.warn(tenantId, record.id, message, error);
+    const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns });
+    const runtime = new SessionRuntime({
+      record,
+      log,
+      openTurns,
+      readLastEvent: isNew ? undefined : (type) => this.#lastEvent(record.id, type),
+      findTurn: isNew ? undefined : (clientTurnId) => this.#findTurn(record.id, clientTurnId),
+      credits: creditsFor(record, tenantId),
+      onTurn: (turnId) => onTurn(tenantId, record, turnId),
+      onActivity: (session) => onActivity(tenantId, session),
+      onQueued: (...queued) => onQueued(record.id, ...queued),
+      now,
+      attachments: this.#attachments(tenantId, record.id, warn),
+      hosting: entry === null ? null : { hosts, entry, conversation: new EarlierConversation(storage, record.id) },
+      driver: {
+        agent: catalogue.driven(record.agentType),
+        files,
+        pathOf: (hash) => storage.layout.blob(record.id, hash),
+        prepareWorkspace: (signal) => this.#prepareWorkspace(tenantId, record, files, signal, warn),
+        warn,
+      },
+    });
+    if (this.#isDraining) runtime.drain();
+    return runtime;
+  }
+
+  async #lastEvent(sessionId: string, type: SettingsEventType): Promise<DurableEvent | undefined> {
+    const [row] = await this.#options.storage.query<{ json: string }>(
+      { kind: "session", sessionId },
+      "SELECT json FROM events WHERE type = ? ORDER BY seq DESC LIMIT 1",
+      [type],
+    );
+    return row === undefined ? undefined : (JSON.parse(row.json) as DurableEvent);
+  }
+
+  #attachments(tenantId: string, sessionId: string, warn: (message: string, error: unknown) => void): AttachmentStore {
+    const { storage, uploads } = this.#options;
+    return {
+      keepFile: (bytes) => keepFileOfAgent(storage.layout, sessionId, bytes, warn),
+      useUpload: (fileId) => uploads.use(tenantId, fileId),
+      readUpload: (file) => buffer(uploads.read(tenantId, file)),
+      keepUpload: (file) => uploads.withLocalFile(tenantId, file, (path) => copyKeptFile(storage.layout, sessionId, file.hash, path)),
+    };
+  }
+
+  async #findTurn(sessionId: string, clientTurnId: string): Promise<string | undefined> {
+    const { storage } = this.#options;
+    await storage.applyJournal({ sessionId });
+    const [row] = await storage.query<{ turn_id: string }>(
+      { kind: "session", sessionId },
+      "SELECT turn_id FROM turns WHERE client_turn_id = ?",
+      [clientTurnId],
+    );
+    return row?.turn_id;
+  }
+
+  async #prepareWorkspace(
+    tenantId: string,
+    session: SessionRecord,
+    files: FileVersions,
+    signal: AbortSignal,
+    warn: (message: string, error: unknown) => void,
+  ): Promise<AgentEnvironment> {
+    const { provisions, storage } = this.#options;
+    const { id: sessionId } = session;
+    const { layout } = storage;
+    const workspace = layout.workspace(sessionId);
+    await mkdir(workspace, { recursive: true });
+    const memory = layout.agentMemory(sessionId);
+    const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
+    const provided = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal });
+    // Without a baseline, the first turn reports the files as created.
+    await files.captureFirstBaseline(signal).catch((error: unknown) => warn("storing the first versions of files failed", error));
+    return {
+      sessionId,
+      provisions: provided,
+      workspace,
+      signal,
+      memory: { read: () => readFile(memory, "utf8").catch(nullIfMissing), write: (text) => replaceFile(memory, text) },
+      conversation: new EarlierConversation(storage, sessionId),
+      keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, warn),
+      warn: (message, detail) => warn(message, detail),
+    };
+  }
+}

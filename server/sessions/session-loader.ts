@@ -1,0 +1,124 @@
+import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
+import type { PendingRequest } from "../../generated/gateway/types.ts";
+import type { EventLog } from "../../log/event-log.ts";
+import { BY_GATEWAY } from "../storage/journal-entry.ts";
+import { StagedRestore } from "../workspace/staged-restore.ts";
+import type { Query } from "./history/history.ts";
+import { readOpenTurn } from "./history/read-open-turn.ts";
+import { readRunningTurn } from "./hosting/read-running-turn.ts";
+import { SessionLog } from "./log/session-log.ts";
+import type { SessionBuilder, SessionBuilderOptions } from "./session-builder.ts";
+import { sessionNotFound } from "./session-not-found.ts";
+import type { SessionOwners } from "./session-owners.ts";
+import { fromRow, type SessionRow } from "./session-record.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
+
+export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "warn"> {
+  log: EventLog;
+  /** Releases credits reserved for turns that are no longer open. `openTurns` yields null if the open turns of a session cannot be read. */
+  releaseCredits: (tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>, only?: string) => Promise<void>;
+  /** Absent for a gateway that is alone. */
+  owners?: SessionOwners | undefined;
+}
+
+/** Loads stored sessions. */
+export class SessionLoader {
+  readonly #options: SessionLoaderOptions;
+  readonly #builder: SessionBuilder;
+
+  constructor(options: SessionLoaderOptions, builder: SessionBuilder) {
+    this.#options = options;
+    this.#builder = builder;
+  }
+
+  /** Deletes incomplete forks, and releases the credits of turns that will never end. No turn of the tenant may be running. */
+  async settleAll(tenantId: string): Promise<void> {
+    await this.#deleteIncomplete(tenantId);
+    await this.#releaseCredits(tenantId);
+  }
+
+  /**
+   * Reads a session, and ends or continues what an earlier process has left open.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND; Elsewhere
+   */
+  async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
+    const { storage, owners } = this.#options;
+    if ((await this.#row(tenantId, sessionId)) === undefined) throw sessionNotFound(sessionId);
+    const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
+    if (hydrated !== null) await this.#finishRestore(tenantId, sessionId);
+    const row = await this.#row(tenantId, sessionId);
+    if (hydrated === null || row === undefined) throw sessionNotFound(sessionId);
+    if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
+    const { running } = hydrated;
+    const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
+    const record = { ...fromRow(row), status, lastSeq, inputTokens, outputTokens, cost, epoch };
+    const runtime = this.#builder.build(tenantId, record, new SessionLog(this.#options.log, tenantId, sessionId, lastSeq), hydrated, false);
+    const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
+    const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
+    const open = wasInterrupted ? await readOpenTurn(query) : null;
+    const { hosts } = this.#options;
+    // The entry of the agent may have changed since the former gateway started it.
+    const canContinue = LIVE_SESSION_STATUS.has(status) && runtime.outlivesGateway;
+    if (!canContinue) hosts.discard(sessionId);
+    const former = hosts.take(sessionId);
+    if (former !== null || (canContinue && status === "activating")) {
+      const turn = open === null ? null : { ...(await readRunningTurn(query)), ...open, requests: open.requests as PendingRequest[] };
+      await runtime.continue(former, turn);
+    } else {
+      runtime.recover(open);
+    }
+    runtime.resume();
+    return runtime;
+  }
+
+  /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */
+  async #settleClaimed(tenantId: string, row: SessionRow, lastSeq: number): Promise<void> {
+    if (row.is_copying === 0) return this.#releaseCredits(tenantId, row.id);
+    await new SessionLog(this.#options.log, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
+    throw sessionNotFound(row.id);
+  }
+
+  /** Completes a restore of files that an earlier process has begun. */
+  async #finishRestore(tenantId: string, sessionId: string): Promise<void> {
+    const { storage, warn } = this.#options;
+    const isCommitted = async (afterSeq: number) => {
+      const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'file_restored') LIMIT 1";
+      return (await storage.query({ kind: "session", sessionId }, sql, [afterSeq])).length > 0;
+    };
+    await StagedRestore.finish(storage.layout, sessionId, isCommitted, (message, error) => warn(tenantId, sessionId, message, error));
+  }
+
+  async #row(tenantId: string, sessionId: string): Promise<SessionRow | undefined> {
+    const [row] = await this.#options.storage.query<SessionRow>({ kind: "registry", tenantId }, "SELECT * FROM sessions WHERE id = ?", [
+      sessionId,
+    ]);
+    return row;
+  }
+
+  /** Deletes the forks that an earlier process has begun. Nobody was told of them. */
+  async #deleteIncomplete(tenantId: string): Promise<void> {
+    const { storage, log, warn } = this.#options;
+    const sql = "SELECT id FROM sessions WHERE is_copying = 1";
+    for (const { id } of await storage.query<{ id: string }>({ kind: "registry", tenantId }, sql, [])) {
+      const deleting = new SessionLog(log, tenantId, id, 0).recordDeletion(BY_GATEWAY);
+      await deleting.catch((error: unknown) => warn(tenantId, id, "deleting an incomplete fork failed", error));
+    }
+  }
+
+  /** Releases credits of turns that are no longer open. On failure the credits stay reserved, and the tenant is opened all the same. */
+  async #releaseCredits(tenantId: string, only?: string): Promise<void> {
+    const { storage, hosts, releaseCredits, warn } = this.#options;
+    const openTurns = async (sessionId: string) => {
+      try {
+        const { queued = [], running = null } = (await storage.hydrate(tenantId, sessionId)) ?? {};
+        const continued = running !== null && hosts.has(sessionId) ? [running] : [];
+        return new Set([...queued.map(({ turnId }) => turnId), ...continued]);
+      } catch (error) {
+        warn(tenantId, sessionId, "reading the open turns of a session failed", error);
+        return null;
+      }
+    };
+    await releaseCredits(tenantId, openTurns, only).catch((error: unknown) => warn(tenantId, "", "releasing credits failed", error));
+  }
+}

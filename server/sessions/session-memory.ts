@@ -1,0 +1,147 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { EventLog } from "../../log/event-log.ts";
+import type { SessionOwners } from "./session-owners.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
+
+/** Number of sessions kept in memory. Beyond it, idle sessions are dropped. */
+const MAX_CACHED_SESSIONS = 10_000;
+/** Interval of checks whether a session that is handed over has committed everything, in ms. */
+const SETTLE_MS = 10;
+
+export interface SessionMemoryOptions {
+  log: Pick<EventLog, "flush">;
+  /** Absent for a gateway that is alone. */
+  owners?: SessionOwners | undefined;
+  /** Whether a client is subscribed to the session, which therefore has to stay in memory. */
+  isWatched: (sessionId: string) => boolean;
+  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** The sessions in memory. In a cluster, they are those that this gateway owns. */
+export class SessionMemory {
+  readonly #options: SessionMemoryOptions;
+  readonly #keepers: ((sessionId: string) => boolean)[];
+  readonly #sessions = new Map<string, Promise<SessionRuntime>>();
+  /** In a cluster: sessions that are being created, handed over or released. Requests for them wait. */
+  readonly #changing = new Map<string, Promise<unknown>>();
+  /** In a cluster: time at which each session was last found, on the clock of `performance.now()`. */
+  readonly #usedAt = new Map<string, number>();
+
+  constructor(options: SessionMemoryOptions) {
+    this.#options = options;
+    this.#keepers = [options.isWatched];
+  }
+
+  /** Returns a session, and calls a function to load it if it is not in memory. */
+  find(tenantId: string, sessionId: string, load: () => Promise<SessionRuntime>): Promise<SessionRuntime> {
+    const key = keyOf(tenantId, sessionId);
+    if (this.#options.owners !== undefined) {
+      const again = () => this.find(tenantId, sessionId, load);
+      const changing = this.#changing.get(key);
+      if (changing !== undefined) return changing.then(again);
+      this.#usedAt.set(key, performance.now());
+    }
+    const known = this.#sessions.get(key);
+    if (known !== undefined) return known;
+    const loading = load();
+    this.add(tenantId, sessionId, loading);
+    loading.catch(() => this.release(tenantId, sessionId));
+    return loading;
+  }
+
+  add(tenantId: string, sessionId: string, session: Promise<SessionRuntime>): void {
+    this.#sessions.set(keyOf(tenantId, sessionId), session);
+    if (this.#options.owners !== undefined) this.#usedAt.set(keyOf(tenantId, sessionId), performance.now());
+    if (this.#sessions.size > MAX_CACHED_SESSIONS) void this.#dropIdleSession();
+  }
+
+  get(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
+    return this.#sessions.get(keyOf(tenantId, sessionId));
+  }
+
+  /** Returns the sessions of a tenant, by default those of all. */
+  async list(tenantId?: string): Promise<SessionRuntime[]> {
+    const prefix = tenantId === undefined ? "" : keyOf(tenantId, "");
+    const settled = await Promise.allSettled([...this.#sessions].flatMap(([key, session]) => (key.startsWith(prefix) ? [session] : [])));
+    return settled.flatMap((session) => (session.status === "fulfilled" ? [session.value] : []));
+  }
+
+  /** Runs a function after earlier changes of a session. Requests for the session wait meanwhile. */
+  change<T>(tenantId: string, sessionId: string, run: () => Promise<T>): Promise<T> {
+    const key = keyOf(tenantId, sessionId);
+    const result = this.#changing.get(key)?.then(run) ?? run();
+    const end = () => this.#changing.get(key) === ended && this.#changing.delete(key);
+    const ended: Promise<unknown> = result.then(end, end);
+    this.#changing.set(key, ended);
+    return result;
+  }
+
+  /** Drops a session. In a cluster, leaves it to the gateway that needs it next, once its events are committed. Never rejects. */
+  async release(tenantId: string, sessionId: string): Promise<void> {
+    const loaded = this.#take(tenantId, sessionId);
+    if (this.#options.owners !== undefined) await this.change(tenantId, sessionId, () => this.#leave(tenantId, sessionId, loaded));
+  }
+
+  /** Ends the agent of a drained session in which no turn runs, and releases the session. */
+  handOver(session: SessionRuntime): Promise<void> {
+    const { tenantId, id } = session.log;
+    return this.change(tenantId, id, async () => {
+      await session.close(session.state.closing ?? "shutdown");
+      // A request that found the session earlier may still write.
+      while (!session.isSettled) await delay(SETTLE_MS, undefined, { ref: false });
+      await this.#options.log.flush();
+      await this.#leave(tenantId, id, this.#take(tenantId, id));
+    });
+  }
+
+  /** Releases the sessions without activity and subscribers. @param restMs time since they were last found */
+  async releaseResting(restMs: number): Promise<void> {
+    const releasing: Promise<void>[] = [];
+    for (const session of await this.list()) {
+      const { tenantId, id } = session.log;
+      const usedAt = this.#usedAt.get(keyOf(tenantId, id));
+      if (usedAt !== undefined && performance.now() - usedAt >= restMs && this.#rests(session)) releasing.push(this.release(tenantId, id));
+    }
+    await Promise.all(releasing);
+  }
+
+  /** Keeps the sessions for which a function returns true. */
+  keepWhile(isBusy: (sessionId: string) => boolean): void {
+    this.#keepers.push(isBusy);
+  }
+
+  #take(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
+    const key = keyOf(tenantId, sessionId);
+    const loaded = this.#sessions.get(key);
+    this.#sessions.delete(key);
+    this.#usedAt.delete(key);
+    return loaded;
+  }
+
+  async #leave(tenantId: string, sessionId: string, loaded: Promise<SessionRuntime> | undefined): Promise<void> {
+    const { owners, warn } = this.#options;
+    // The request that has loaded it reports a failure.
+    const log = (await loaded?.catch(() => undefined))?.log;
+    // A request that still has the session must not write for the next owner.
+    log?.close();
+    await log?.whenCommitted(log.lastSeq);
+    await owners?.release(tenantId, sessionId).catch((error: unknown) => warn(tenantId, sessionId, "releasing a session failed", error));
+  }
+
+  #rests(session: SessionRuntime): boolean {
+    const { tenantId, id } = session.log;
+    return session.canUnload && !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(keyOf(tenantId, id));
+  }
+
+  /** Drops the session that was loaded first among those without activity and subscribers. */
+  async #dropIdleSession(): Promise<void> {
+    for (const loading of this.#sessions.values()) {
+      const session = await loading.catch(() => undefined);
+      if (session !== undefined && this.#rests(session)) return this.release(session.log.tenantId, session.record.id);
+    }
+  }
+}
+
+function keyOf(tenantId: string, sessionId: string): string {
+  return `${tenantId}/${sessionId}`;
+}
