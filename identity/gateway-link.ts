@@ -2,6 +2,8 @@ import type { FromIdentity, Questions, ToIdentity } from "./protocol.ts";
 
 /** Time that the gateway has for an answer while somebody waits for it, in ms. */
 const ANSWER_MS = 2000;
+/** The same time for a gateway that needs the database of its cluster for an answer. */
+const CLUSTER_ANSWER_MS = 10_000;
 
 /** The gateway gave no answer in time. */
 export class NoAnswerError extends Error {
@@ -16,10 +18,12 @@ export class GatewayLink {
   onErase: (userIds: readonly string[]) => void = () => undefined;
   readonly #waiting = new Map<number, { resolve: (answer: unknown) => void; reject: (error: Error) => void }>();
   #lastId = 0;
+  #answerMs = ANSWER_MS;
 
   constructor() {
     process.on("message", (message: ToIdentity) => {
       if (message.type === "answer") this.#waiting.get(message.id)?.resolve(message.answer);
+      else if (message.type === "start" && message.databaseUrl !== null) this.#answerMs = CLUSTER_ANSWER_MS;
       else if (message.type === "companies-changed") this.onCompaniesChanged();
       else if (message.type === "erase") this.onErase(message.userIds);
       else if (message.type === "no-answer") this.#waiting.get(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
@@ -35,7 +39,7 @@ export class GatewayLink {
   async ask<Kind extends keyof Questions>(
     type: Kind,
     question: Questions[Kind]["question"],
-    answerMs = ANSWER_MS,
+    answerMs = this.#answerMs,
   ): Promise<Questions[Kind]["answer"]> {
     const id = ++this.#lastId;
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
