@@ -22,6 +22,8 @@ const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent
 const GATEWAYS = 3;
 /** Time between the start of a gateway and the next replacement, in ms. */
 const REPLACE_MS = 10_000;
+/** Time from the last connection of a gateway to its drain, in ms. A drain ends idle agents, whose events no running check expects. */
+const LINGER_MS = 10_000;
 /** Maximum number of gateways that wait for their last connections. */
 const RETIRING = 4;
 
@@ -105,6 +107,7 @@ async function replaceForEver(report: string): Promise<void> {
     const { url, child, exited } = serving.shift() as Gateway;
     const retired = balancer
       .remove(url)
+      .then(() => delay(LINGER_MS))
       .then(() => child.kill("SIGQUIT"))
       .then(async () => appendFile(report, `${await exited}\n`))
       .finally(() => retiring.delete(retired));
