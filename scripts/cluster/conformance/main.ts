@@ -47,10 +47,10 @@ if (values.help) {
       const replacements = join(folder.path, "replacements");
       await appendFile(replacements, "");
       await pass("Three gateways that are replaced one by one", replacements);
-      const codes = (await readFile(replacements, "utf8")).split("\n").filter(Boolean);
-      const failed = codes.filter((code) => code !== "0").length;
-      print(`${codes.length} gateways replaced, ${failed} of them exited with an error`);
-      if (failed > 0) process.exitCode = 1;
+      const exits = (await readFile(replacements, "utf8")).split("\n").filter(Boolean);
+      const failed = exits.filter((line) => !line.startsWith("0 "));
+      print([`${exits.length} gateways replaced, ${failed.length} of them exited with an error`, ...failed].join("\n"));
+      if (failed.length > 0) process.exitCode = 1;
     }
   } finally {
     await Promise.all([postgres.stop(), folder.remove()]);

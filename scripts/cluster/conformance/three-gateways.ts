@@ -15,7 +15,7 @@ import { queryOnce } from "../postgres.ts";
  * for each DATA_DIR. The suite signals the process group, so a kill or a shutdown hits all three.
  *
  * --postgres URL   the server on which the database is created
- * --replace FILE   replaces the gateways one by one, and appends the exit code of each replaced one to the file
+ * --replace FILE   replaces the gateways one by one, and appends a line for each to the file: its exit code, then its last output
  */
 
 const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
@@ -26,11 +26,15 @@ const REPLACE_MS = 10_000;
 const LINGER_MS = 10_000;
 /** Maximum number of gateways that wait for their last connections. */
 const RETIRING = 4;
+/** Number of characters of a gateway's output that a report of its failure has. */
+const KEPT_OUTPUT = 2000;
 
 interface Gateway {
   readonly url: string;
   readonly child: ChildProcess;
   readonly exited: Promise<number>;
+  /** Returns its signal, if one has ended it, and the end of its log, in one line. */
+  lastOutput(): string;
 }
 
 const { values: options } = parseArgs({ options: { postgres: { type: "string", default: "" }, replace: { type: "string" } } });
@@ -78,21 +82,23 @@ async function startGateway(): Promise<Gateway> {
     TAKEOVER_TIME: "600000",
   };
   const env = { ...process.env, ...cluster, DRAIN_DELAY: "0", PORT: "0", DATA_DIR: join(folder, randomUUID()) };
-  const child = spawn(process.execPath, [GATEWAY], { env, stdio: ["pipe", "pipe", "inherit"] });
+  const child = spawn(process.execPath, [GATEWAY], { env, stdio: "pipe" });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output = `${output}${chunk}`.slice(-KEPT_OUTPUT)));
+  const lastOutput = () => `${child.signalCode ?? ""} ${output}`.replaceAll("\n", " ");
   const exited = new Promise<number>((resolve) => child.once("exit", (code) => resolve(code ?? 1)));
   exits.push(exited);
   const url = await new Promise<string>((resolve, reject) => {
-    void exited.then((code) => reject(new Error(`A gateway exited with the code ${code}.`)));
+    void exited.then((code) => reject(new Error(`A gateway exited with the code ${code}: ${lastOutput()}`)));
     createInterface({ input: child.stdout }).on("line", (line) => {
       const address = /http:\/\/127\.0\.0\.1:\d+/.exec(line)?.[0];
-      // The suite takes the first address on standard output for that of the server.
-      if (line.startsWith("{")) process.stderr.write(`${line}\n`);
-      else if (address !== undefined) resolve(address);
+      // Lines of the log may name other servers.
+      if (address !== undefined && !line.startsWith("{")) resolve(address);
     });
   });
   // It answers only once it serves.
   await fetch(`${url}/ready`).then((response) => response.arrayBuffer());
-  return { url, child, exited };
+  return { url, child, exited, lastOutput };
 }
 
 /** Replaces the oldest gateway again and again, as a rolling upgrade does: the balancer lets its connections end, then it drains. */
@@ -104,12 +110,12 @@ async function replaceForEver(report: string): Promise<void> {
     if (next === null) return;
     balancer.add(next.url);
     serving.push(next);
-    const { url, child, exited } = serving.shift() as Gateway;
+    const { url, child, exited, lastOutput } = serving.shift() as Gateway;
     const retired = balancer
       .remove(url)
       .then(() => delay(LINGER_MS))
       .then(() => child.kill("SIGQUIT"))
-      .then(async () => appendFile(report, `${await exited}\n`))
+      .then(async () => appendFile(report, `${await exited} ${lastOutput()}\n`))
       .finally(() => retiring.delete(retired));
     retiring.add(retired);
   }
