@@ -10,6 +10,7 @@ import { Idempotency } from "../api/idempotency.ts";
 import { OperationPipeline } from "../api/operation-pipeline.ts";
 import { RequestLimits } from "../api/request-limits.ts";
 import { TenantLimits } from "../api/tenant-limits.ts";
+import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
 import { CorsPolicy } from "../http/cors.ts";
 import type { HttpListener } from "../http/http-listener.ts";
@@ -87,7 +88,7 @@ export async function createTransports(
       denials,
     });
   };
-  const acp: AcpOnDemand = new AcpOnDemand(() => loadAcp({ lifecycle, routingFor: relay?.acp.routingFor }));
+  const acp: AcpOnDemand = new AcpOnDemand(() => loadAcp({ lifecycle, routingFor: acpRelay?.routingFor }));
   const acpHttp = { gateway: () => acp.get(), guard, access };
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat, log });
   const handlers = createMessageHandlers(core, parts, services, admission);
@@ -105,13 +106,24 @@ export async function createTransports(
       receiveForm(storage.layout, form, contentType, operation.startsWith("Skills.") ? SKILL_FORM : undefined),
   });
   let relay: Relay | undefined;
+  let acpRelay: AcpRelay | undefined;
   if (cluster !== null) {
-    const { Relay } = await import("../cluster/relay/relay.ts");
+    const [{ Relay }, { AcpRelay }] = await Promise.all([import("../cluster/relay/relay.ts"), import("../cluster/acp/acp-relay.ts")]);
     const served = { admission, heartbeat, members, streams, broadcaster, directory, list, activity };
     const loadGateway = (ofPeerPort: Lifecycle) => loadAcp({ lifecycle: ofPeerPort });
-    relay = new Relay({ cluster, messages, operations: pipeline, ...served, acp: { http: acpHttp, loadGateway } });
+    relay = new Relay({ cluster, messages, operations: pipeline, ...served });
+    acpRelay = new AcpRelay({
+      cluster,
+      peers: relay.peers,
+      lifecycle: relay.lifecycle,
+      heartbeat,
+      members,
+      log,
+      http: acpHttp,
+      loadGateway,
+    });
   }
-  const acpRequests = relay?.acp.requests ?? new AcpHttpBinding(acpHttp);
+  const acpRequests = acpRelay?.requests ?? new AcpHttpBinding(acpHttp);
   const sockets = new GatewayWebSocketServer({
     pipeline: new MessagePipeline({ ...messages, lifecycle, router: relay?.messages }),
     guard,
@@ -152,6 +164,7 @@ export async function createTransports(
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];
   return {
     async open() {
+      acpRelay?.open();
       await Promise.all([http.ready(), relay?.open()]);
       listener.markReady();
       heartbeat.start();
@@ -172,10 +185,11 @@ export async function createTransports(
     },
     evict(sessionId) {
       relay?.evict(sessionId);
+      acpRelay?.links.closeSession(sessionId);
       streams.closeSession(sessionId);
     },
     async closeConnections() {
-      await Promise.all([...closePublic(), streams.closeAll(), relay?.closeConnections()]);
+      await Promise.all([...closePublic(), streams.closeAll(), relay?.closeConnections(), acpRelay?.links.closeAll()]);
     },
     async close() {
       listener.destroyConnections();

@@ -11,7 +11,6 @@ import type { SessionList } from "../../sessions/session-list.ts";
 import type { Admission } from "../../websocket/admission.ts";
 import type { ClientConnection } from "../../websocket/client-connection.ts";
 import type { Heartbeat } from "../../websocket/heartbeat.ts";
-import { AcpRelay, type AcpRelayOptions } from "../acp/acp-relay.ts";
 import type { Cluster } from "../cluster.ts";
 import { SESSION } from "../sessions/session-ownership.ts";
 import { ClusterSessions } from "./cluster-sessions.ts";
@@ -19,6 +18,7 @@ import { LINK_PATH } from "./link-protocol.ts";
 import { LinkServer } from "./link-server.ts";
 import { MessageRelay } from "./message-relay.ts";
 import { OwnerSearch } from "./owner-search.ts";
+import type { PeerAccess } from "./peer-access.ts";
 import type { Members } from "./relayed-caller.ts";
 import { REQUEST_PATH } from "./request-protocol.ts";
 import { RequestRelay } from "./request-relay.ts";
@@ -37,7 +37,6 @@ export interface RelayOptions {
   readonly directory: SessionDirectory;
   readonly list: SessionList;
   readonly activity: ActivityFeed;
-  readonly acp: Pick<AcpRelayOptions, "http" | "loadGateway">;
 }
 
 /** Parameters: tenant, this gateway. */
@@ -49,9 +48,10 @@ const OWNERS = `
 export class Relay {
   readonly messages: MessageRelay;
   readonly requests: RequestRelay;
-  readonly acp: AcpRelay;
+  readonly peers: PeerAccess;
+  /** The lifecycle of the peer port. */
+  readonly lifecycle = new Lifecycle();
   readonly #options: RelayOptions;
-  readonly #lifecycle = new Lifecycle();
   readonly #links: LinkServer;
   readonly #sessions: ClusterSessions;
 
@@ -60,10 +60,10 @@ export class Relay {
     const peers = { gateways: cluster, search: new OwnerSearch(cluster), headers: cluster.peerServer.headers };
     const ownersOf = (tenantId: string) => cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
     this.#options = options;
+    this.peers = peers;
     this.messages = new MessageRelay(peers);
     this.requests = new RequestRelay({ peers, pipeline: operations, streams });
-    this.#links = new LinkServer({ peers, messages: { ...messages, lifecycle: this.#lifecycle }, admission, heartbeat, members });
-    this.acp = new AcpRelay({ ...options.acp, cluster, peers, heartbeat, members, lifecycle: this.#lifecycle, log: messages.log });
+    this.#links = new LinkServer({ peers, messages: { ...messages, lifecycle: this.lifecycle }, admission, heartbeat, members });
     this.#sessions = new ClusterSessions({ peers, ownersOf, directory, list, feed: activity, broadcaster });
     activity.remote = this.#sessions;
     list.remote = this.#sessions;
@@ -72,28 +72,26 @@ export class Relay {
   /** Serves other gateways from now on. */
   open(): Promise<void> {
     const { cluster, operations, members, messages } = this.#options;
-    const requests = new RequestServer({ gateways: cluster, pipeline: operations, lifecycle: this.#lifecycle, members, log: messages.log });
+    const requests = new RequestServer({ gateways: cluster, pipeline: operations, lifecycle: this.lifecycle, members, log: messages.log });
     cluster.peerServer.relay(REQUEST_PATH, { request: (request, response) => void requests.serve(request, response) });
     cluster.peerServer.relay(LINK_PATH, { upgrade: (request, socket, head) => this.#links.upgrade(request, socket as Socket, head) });
-    this.acp.open();
     return this.#sessions.start();
   }
 
   /** Closes the relayed connections that have joined a session. Their clients resume at its next owner. */
   evict(sessionId: string): void {
     this.#links.closeSession(sessionId);
-    this.acp.links.closeSession(sessionId);
   }
 
   /** Declines new work, which waits for the next owner, and sends `server_shutdown` to the clients of other gateways. */
   announceShutdown(reason: string): void {
-    this.#lifecycle.end();
+    this.lifecycle.end();
     this.#sessions.stop();
     this.#links.announceShutdown(reason);
   }
 
   /** Closes every relayed connection. */
-  async closeConnections(): Promise<void> {
-    await Promise.all([this.#links.closeAll(), this.acp.links.closeAll()]);
+  closeConnections(): Promise<void> {
+    return this.#links.closeAll();
   }
 }
