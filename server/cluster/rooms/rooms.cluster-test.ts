@@ -95,6 +95,32 @@ test("clients of every protocol share events, people, inboxes and definitions, w
   expect([await count("room_logs"), await count("log")]).toEqual([1, 1]);
 });
 
+test("a relayed client of Socket.IO resumes without a cursor, and polls a replay that exceeds its send buffer", async () => {
+  const { first, second } = await start();
+  const join = async (url: string, transport: string, cursor = {}) => {
+    const socket = openSocket(url, { auth: { token: BOB }, transports: [transport], reconnection: false });
+    const { until } = collect(socket);
+    const { epoch } = await socket.emitWithAck("dialogue:join", { roomId: "chat", ...cursor });
+    return { socket, until, epoch };
+  };
+  const sender = await join(first.url, "websocket", { events: [] });
+  const send = (data: unknown) => sender.socket.emitWithAck("dialogue:trigger", { roomId: "chat", event: "typing", data });
+  const plain = await join(second.url, "websocket");
+  const lost = nextEvent(plain.socket, "disconnect");
+  plain.socket.io.engine.close();
+  await lost;
+  await send("missed");
+  plain.socket.connect();
+  expect(await plain.until(1)).toEqual(["missed"]);
+  plain.socket.disconnect();
+
+  const large = "x".repeat(60_000);
+  const count = Math.ceil((1.5 * LIMITS.sendBufferBytes) / large.length);
+  await Promise.all(Array.from({ length: count }, () => send(large)));
+  const late = await join(second.url, "polling", { epoch: sender.epoch, afterSeq: 1 });
+  expect(await Promise.race([late.until(count), nextEvent(late.socket, "disconnect")])).toHaveLength(count);
+});
+
 test("retention removes events from PostgreSQL, and the next owner knows the epoch, the history and what was removed", async () => {
   let age = LIMITS.roomRetention + 60_000;
   const { cluster, first, second, add, count } = await start({ now: () => Date.now() - age });
