@@ -13,6 +13,8 @@ export class Log {
   #lastSeq: number;
   #committedSeq: number;
   #isClosed = false;
+  /** Commit of the last section that is no event. */
+  #recording: Promise<void> | undefined;
   #waiting: { seq: number; resolve: () => void; reject?: (error: StorageError) => void }[] = [];
 
   constructor(events: EventLog, kind: EventSection, tenantId: string, id: string, lastSeq: number) {
@@ -45,9 +47,10 @@ export class Log {
     this.#events.append(this, ++this.#lastSeq, json);
   }
 
-  /** Rejects all further events and sections, because another process may continue the log. */
-  close(): void {
+  /** Rejects all further events and sections, because another process may continue the log. Resolves when the earlier ones are committed. */
+  async close(): Promise<void> {
     this.#isClosed = true;
+    await Promise.allSettled([this.#recording, this.whenCommitted(this.#lastSeq)]);
   }
 
   /**
@@ -99,7 +102,8 @@ export class Log {
    * @throws StorageError if it could not be committed
    */
   protected record(kind: SectionKind, text: string): Promise<void> {
-    return this.#events.record(this.#draft(kind, text));
+    this.#recording = this.#events.record(this.#draft(kind, text));
+    return this.#recording;
   }
 
   /** Commits a section together with the events that were appended since the last `await`. */

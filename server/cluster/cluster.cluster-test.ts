@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
+import { SECTION, type SectionKind } from "../../log/journal-format.ts";
 import { Elsewhere } from "../foundation/gateways.ts";
 import { GatewayError } from "../request/gateway-error.ts";
+import { BY_GATEWAY } from "../storage/journal-entry.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { type ClusterGateway, startTestCluster } from "./testing/test-cluster.ts";
 
@@ -36,6 +38,26 @@ test("a session continues on another gateway with the same epoch and the same by
   expect([layout.session(id), layout.sessionDatabase(id)].map(existsSync)).toEqual([false, false]);
   expect(await cluster.query("SELECT FROM log")).toEqual([]);
   expect(await sessionOf(second, id)).toBeUndefined();
+});
+
+test("requests that race with the deletion of their session cost no gateway", async () => {
+  const cluster = await startTestCluster();
+  const gateway = await cluster.start();
+  const client = await gateway.connect();
+  for (let round = 0; round < 5; round++) {
+    const path = `/api/v1/sessions/${await client.createSession()}`;
+    const remove = () => gateway.request("DELETE", path);
+    const [, ...removals] = await Promise.all([gateway.request("POST", `${path}/turns`, { body: { text: "Hello" } }), remove(), remove()]);
+    expect([[204, 204], [204, 404]]).toContainEqual(removals.map(({ status }) => status).sort());
+  }
+  const { sessions, storage } = gateway.cluster;
+  const sessionId = await client.createSession();
+  const section = (kind: SectionKind) => ({ kind, tenantId: "dev", logId: sessionId, firstSeq: 0, texts: [JSON.stringify(BY_GATEWAY)] });
+  await storage.commit([section(SECTION.deleted)]);
+  await sessions.release("dev", sessionId);
+  await Promise.race([storage.commit([section(SECTION.turn)]), gateway.cluster.fence.closed]);
+  expect(gateway.cluster.fence.isClosed).toBe(false);
+  expect(await cluster.query("SELECT FROM log")).toEqual([]);
 });
 
 test("a request of another tenant for a session does not release it", async () => {

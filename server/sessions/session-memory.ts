@@ -123,8 +123,7 @@ export class SessionMemory {
     // The request that has loaded it reports a failure.
     const log = (await loaded?.catch(() => undefined))?.log;
     // A request that still has the session must not write for the next owner.
-    log?.close();
-    await log?.whenCommitted(log.lastSeq);
+    await log?.close();
     await owners?.release(tenantId, sessionId).catch((error: unknown) => warn(tenantId, sessionId, "releasing a session failed", error));
   }
 

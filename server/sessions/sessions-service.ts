@@ -68,6 +68,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   readonly #options: SessionsServiceOptions;
   /** Changes by session. One after the other, so that the journal records the state before each. */
   readonly #changes = new SerialQueue();
+  /** Deletions that are running. Requests at the same time share one. */
+  readonly #removals = new Map<SessionRuntime, Promise<void>>();
 
   constructor(options: SessionsServiceOptions) {
     this.#options = options;
@@ -205,7 +207,10 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   async deleteSession({ sessionId }: DeleteSessionReceived, call: SessionCall) {
-    await this.#remove(call);
+    const { session } = call;
+    const removing = this.#removals.get(session) ?? this.#remove(call).finally(() => this.#removals.delete(session));
+    this.#removals.set(session, removing);
+    await removing;
     this.#options.activity.deleted(call.membership.tenantId, sessionId);
     const frame = textFrame(serializeSessionDeleted({ sessionId }));
     const { broadcaster } = this.#options;

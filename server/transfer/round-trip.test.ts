@@ -7,7 +7,7 @@ import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { formOf, skillText } from "../skills/testing/skill-uploads.ts";
 import { Layout } from "../storage/layout.ts";
 import { startTestGateway, type TestGateway } from "../testing/test-gateway.ts";
-import { entriesOf, sha256 } from "./testing/archives.ts";
+import { archiveOf, entriesOf, sessionOf, sha256 } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 const BINARY = Buffer.from([0, 255, 1, 254]);
@@ -166,6 +166,14 @@ test("a session keeps its ID only if no tenant has or had it, and links to its m
   const url = start?.attachments?.[0]?.url ?? "";
   expect(url).toContain(restored);
   expect(await (await ada.fetch("GET", url.replace("/api/v1/", ""))).text()).toHaveLength(70_000);
+});
+
+test("an imported session does not get the ID of a room's log, whose events it would receive", async () => {
+  const { ada } = await started();
+  const ids = ["5", "8", "4"].map((version) => `0a1b2c3d-0000-${version}000-a000-000000000001`);
+  const { report } = await ada.import(await archiveOf(Object.assign({}, ...ids.map((id) => sessionOf(id, "Mine")))));
+  expect(report?.sessionIds).toHaveLength(3);
+  expect(ids.filter((id) => report?.sessionIds?.includes(id))).toEqual([ids[2]]);
 });
 
 test("the archive ends a turn that runs during the export, and the original continues", async () => {

@@ -1,3 +1,4 @@
+import { StorageError } from "../../../log/storage-error.ts";
 import { type Claim, Elsewhere } from "../../foundation/gateways.ts";
 import type { Logger } from "../../observability/logger.ts";
 import { Coalesced } from "../coalesced.ts";
@@ -74,6 +75,12 @@ export class Adoption {
       throw error;
     }
     const resume = this.#resumers.get(claim.key.split("/", 1)[0] ?? "");
-    await resume?.(claim).catch((error: unknown) => this.#log.warn({ ...claim, error }, "continuing after a takeover failed"));
+    try {
+      await resume?.(claim);
+    } catch (error) {
+      // The claim may have been released, so no other gateway would find it.
+      if (error instanceof StorageError && error.failure === "away" && this.#isOn) return this.#adopt(claim);
+      if (!(error instanceof Elsewhere)) this.#log.warn({ ...claim, error }, "continuing after a takeover failed");
+    }
   }
 }

@@ -28,6 +28,8 @@ interface Copy {
   number: number;
   /** Whether this gateway writes the log. */
   isOpen: boolean;
+  /** Whether this gateway has deleted the session. Sections of requests that have raced with that are dropped. */
+  isDeleted: boolean;
   /** Null for a room, and for a log that is not open. */
   tally: SessionTally | null;
   /** Time of the last refresh or close, on the clock of `performance.now()`. */
@@ -103,7 +105,7 @@ export class SharedLogs {
       await changes.appendWith(this.#entriesOf(drafts), (query, ...change) => writeTick(query, tick, ...change));
       await local.commit(bytes);
       for (const sessionId of tick.removed) {
-        this.#copies.delete(sessionId);
+        Object.assign(this.#copies.get(sessionId) ?? {}, { isDeleted: true, tally: null });
         // Moves its files to the trash before its claim is released.
         await local.applyJournal({ sessionId });
       }
@@ -187,6 +189,7 @@ export class SharedLogs {
     const sections: NumberedSection[] = [];
     for (const [index, { kind, tenantId, logId, firstSeq }] of drafts.entries()) {
       const copy = this.#copies.get(logId);
+      if (copy?.isDeleted) continue;
       if (!copy?.isOpen) throw new Error(`The log ${logId} is not open on this gateway.`);
       // The registry has the answers.
       if (kind === SECTION.answer || removed.includes(logId)) continue;
@@ -210,5 +213,5 @@ export class SharedLogs {
 }
 
 function newCopy(tenantId: string, isSession: boolean): Copy {
-  return { tenantId, isSession, number: 0, isOpen: false, tally: null, usedAt: performance.now() };
+  return { tenantId, isSession, number: 0, isOpen: false, isDeleted: false, tally: null, usedAt: performance.now() };
 }

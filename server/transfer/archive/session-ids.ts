@@ -11,6 +11,9 @@ const USED = `
   SELECT value AS id, EXISTS (SELECT 1 FROM sessions WHERE id = value) AS isPresent FROM json_each(?)
   WHERE isPresent OR EXISTS (SELECT 1 FROM journal WHERE subject = 'sessions/' || value)`;
 
+/** UUIDs of the versions that the logs of rooms have. Anybody can compute those of another tenant, and all logs share one space of IDs. */
+const OF_ROOMS = /^.{14}[58]/;
+
 export interface SessionIdsOptions {
   readonly layout: Layout;
   readonly tenantId: string;
@@ -71,6 +74,7 @@ export class SessionIds {
       const id = attempt === 0 && original !== null ? original : derivedId(...names, attempt);
       const used = this.#used.get(JSON.stringify([id]));
       if (used?.isPresent === 1 || this.#added.has(id)) return { id, exists: true };
+      if (attempt === 0 && OF_ROOMS.test(id)) continue;
       if (used === undefined && !this.#foreign.has(id) && !existsSync(this.#options.layout.session(id))) return { id, exists: false };
     }
   }
