@@ -246,6 +246,7 @@ export class Cluster implements Gateways {
     this.#isClosed = true;
     await Promise.all(this.#beforeLeaving.map((listener) => listener()));
     this.changes.close();
+    this.fence.disarm();
     await this.membership.leave();
     this.#disconnect();
     this.#parts.unlock();

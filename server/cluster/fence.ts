@@ -3,6 +3,7 @@ export class Fence {
   readonly #listeners: ((reason: string, error?: unknown) => void)[] = [];
   readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
+  #isDisarmed = false;
 
   get isClosed(): boolean {
     return this.#isClosed;
@@ -17,9 +18,14 @@ export class Fence {
     this.#listeners.push(listener);
   }
 
+  /** Ignores `close` from now on. A gateway that leaves marks itself as gone, and a statement that is under way may find that mark. */
+  disarm(): void {
+    this.#isDisarmed = true;
+  }
+
   /** Calls the listeners, once. */
   close(reason = "other gateways have taken over", error?: unknown): void {
-    if (this.#isClosed) return;
+    if (this.#isClosed || this.#isDisarmed) return;
     this.#isClosed = true;
     for (const listener of this.#listeners) listener(reason, error);
     this.#closed.resolve();
