@@ -48,7 +48,10 @@ test("requests that race with the deletion of their session cost no gateway", as
     const path = `/api/v1/sessions/${await client.createSession()}`;
     const remove = () => gateway.request("DELETE", path);
     const [, ...removals] = await Promise.all([gateway.request("POST", `${path}/turns`, { body: { text: "Hello" } }), remove(), remove()]);
-    expect([[204, 204], [204, 404]]).toContainEqual(removals.map(({ status }) => status).sort());
+    expect([
+      [204, 204],
+      [204, 404],
+    ]).toContainEqual(removals.map(({ status }) => status).sort());
   }
   const { sessions, storage } = gateway.cluster;
   const sessionId = await client.createSession();
