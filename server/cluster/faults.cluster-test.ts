@@ -133,7 +133,7 @@ test(
       expect(entries).toHaveLength(started.length);
       if (sessionId !== clients[0]?.sessionId) continue;
       const charged = log.filter(
-        (event) => (event.type === "turn_complete" || event.type === "turn_stopped") && event.usage.credits === "1",
+        (event) => (event.type === "turn_complete" || event.type === "turn_stopped") && Number(event.usage.credits) === 1,
       );
       expect(await inRegistry("SELECT sum(amount) / 1e6 AS balance FROM credit_ledger")).toEqual([{ balance: GRANTED - charged.length }]);
       expect(log.filter((event) => event.type === "turn_error" && event.code === "GATEWAY_RESTARTED").length).toBeGreaterThan(0);
