@@ -19,7 +19,8 @@ const TICKS = 500;
 
 const start = ({ folder, env }: Stage) => startGateway(join(folder, randomUUID()), 0, env);
 
-const figures = [...(await withPostgres(commits)), ...(await withPostgres(turns)), ...(await withPostgres(takeovers))];
+// The commits come last, because the disk is busy with their data for a while.
+const figures = [...(await withPostgres(turns)), ...(await withPostgres(takeovers)), ...(await withPostgres(commits))];
 report({ row: "cluster", figures });
 process.exit(0);
 

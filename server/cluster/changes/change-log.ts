@@ -34,6 +34,8 @@ const PAGE_ROWS = 500;
 const SYNC_MS = 30_000;
 /** Minimum time between two notifications of this gateway, in ms. Each locks the whole server while it commits. */
 const NOTIFY_MS = 5;
+/** Delay before gateways look for the entries of commits of events, in ms. Nobody waits for them: a request syncs by itself. */
+const SPREAD_MS = 20;
 
 const APPEND: Prepared = {
   name: "append change",
@@ -77,6 +79,7 @@ export class ChangeLog {
   #position = 0;
   #serial = 0;
   #isFollowing = false;
+  #spreading: NodeJS.Timeout | undefined;
 
   constructor(options: ChangeLogOptions) {
     this.#options = options;
@@ -130,8 +133,9 @@ export class ChangeLog {
    *
    * @throws StorageError `away` if this gateway is gone
    */
-  appendWith(entries: readonly Entry[], write: Write): Promise<void> {
-    return this.#commit(++this.#serial, entries, write);
+  async appendWith(entries: readonly Entry[], write: Write): Promise<void> {
+    await this.#commit(++this.#serial, entries, write);
+    if (entries.length > 0) this.#spreading ??= setTimeout(() => this.#spread(), SPREAD_MS).unref();
   }
 
   /** Runs a function while no row is applied. */
@@ -155,6 +159,7 @@ export class ChangeLog {
     const entries = waiters.map(({ entry }) => entry);
     try {
       await this.#commit(serial, entries, (query, _, body) => query(APPEND, [this.#options.id, serial, body]));
+      this.#spread();
     } catch (error) {
       this.#sent.delete(serial);
       for (const { reject } of waiters) reject(error);
@@ -179,7 +184,12 @@ export class ChangeLog {
       fence.close();
       throw left();
     }
-    if (body === null) return;
+  }
+
+  /** Makes this gateway and the others look for new rows. */
+  #spread(): void {
+    clearTimeout(this.#spreading);
+    this.#spreading = undefined;
     this.poll();
     void this.#notifying.run();
   }
