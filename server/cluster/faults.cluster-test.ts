@@ -68,6 +68,7 @@ test(
       await progress();
       const owner = await ownerOf(cluster, (clients[0] as BusyClient).sessionId, nodes);
       nodes.splice(nodes.indexOf(owner), 1);
+      await (clients[0] as BusyClient).turnStarted();
       await fault(owner);
       if (owner.gateway.hasEnded) await owner.gateway.restart();
       nodes.push(owner);
@@ -132,10 +133,10 @@ test(
       const entries = await inRegistry("SELECT 1 FROM journal WHERE type = 'turn.started' AND subject = ?", `sessions/${sessionId}`);
       expect(entries).toHaveLength(started.length);
       if (sessionId !== clients[0]?.sessionId) continue;
-      const charged = log.filter(
-        (event) => (event.type === "turn_complete" || event.type === "turn_stopped") && Number(event.usage.credits) === 1,
-      );
-      expect(await inRegistry("SELECT sum(amount) / 1e6 AS balance FROM credit_ledger")).toEqual([{ balance: GRANTED - charged.length }]);
+      const costs = log.map((event) => (event.type === "turn_complete" || event.type === "turn_stopped" ? event.usage.credits : undefined));
+      const charged = costs.reduce((sum, credits) => sum + Number(credits ?? 0), 0);
+      expect(charged).toBeGreaterThan(0);
+      expect(await inRegistry("SELECT sum(amount) / 1e6 AS balance FROM credit_ledger")).toEqual([{ balance: GRANTED - charged }]);
       expect(log.filter((event) => event.type === "turn_error" && event.code === "GATEWAY_RESTARTED").length).toBeGreaterThan(0);
     }
   },

@@ -41,6 +41,11 @@ export class BusyClient {
     for (const target = this.#completed + 2; this.#completed < target && this.problems.length === 0; ) await once(this.#news, "news");
   }
 
+  /** Resolves when the next turn has started. */
+  async turnStarted(): Promise<void> {
+    await once(this.#news, "started");
+  }
+
   /** Gives up the connection, as a client does whose gateway is silent. */
   reconnect(): void {
     this.#socket?.terminate();
@@ -93,6 +98,7 @@ export class BusyClient {
     if (event.seq !== this.events.length + 1) this.#note(`The event ${event.seq} followed ${this.events.length}.`);
     this.events.push(json);
     if (event.type === "turn_complete" || event.type === "turn_error" || event.type === "turn_stopped") this.#ended.add(event.turnId ?? "");
+    if (event.type === "turn_started") this.#news.emit("started");
     if (event.type === "turn_complete") this.#completed++;
     this.#news.emit("news");
   }
