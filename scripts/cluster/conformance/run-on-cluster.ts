@@ -25,6 +25,8 @@ export interface ClusterRun {
 const LAUNCHER = fileURLToPath(new URL("three-gateways.ts", import.meta.url));
 /** Number of attempts of a check that replacements disconnect. */
 const ATTEMPTS = 3;
+/** Checks that need one connection for longer than a gateway lives while they are replaced. */
+const OUTLASTING = ["gateway-v1/joined-sessions/limit", "acp-v1/http/idle"];
 
 /** Runs checks of the conformance suite with each connection to another of three gateways. */
 export async function runOnCluster({ spec, postgresUrl, only, replacements, onResult, onRepeat }: ClusterRun): Promise<ReportedOutcome[]> {
@@ -35,6 +37,7 @@ export async function runOnCluster({ spec, postgresUrl, only, replacements, onRe
   const results: ReportedOutcome[] = [];
   try {
     let checks = selectChecks(await loadChecks(), profiles, only);
+    if (replacements !== undefined) checks = checks.filter(({ id }) => !OUTLASTING.includes(id));
     for (let attempt = 1; checks.length > 0; attempt++) {
       const disconnected: typeof checks = [];
       await runChecks(spec, target, checks, (outcome) => {
