@@ -1,7 +1,6 @@
-import { StorageError } from "../../../log/storage-error.ts";
 import { SerialQueue } from "../../foundation/serial-queue.ts";
 import { Coalesced } from "../coalesced.ts";
-import { type Database, type Prepared, type Query, violates } from "../database/database.ts";
+import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
 import { type Entry, entriesOf, type PlacedEntry, type StoredChange } from "./entries.ts";
@@ -121,7 +120,7 @@ export class ChangeLog {
   /** Appends an entry, and returns its outcome once this gateway has applied it. Waits for as long as PostgreSQL is away. */
   append<Outcome>(entry: Entry): Promise<Outcome> {
     return new Promise((resolve, reject) => {
-      if (!this.#isFollowing) return reject(left());
+      if (!this.#isFollowing) return reject(leftCluster());
       this.#unsent.push({ entry, resolve, reject });
       if (this.#unsent.length === 1) setImmediate(() => void this.#sending.run());
     });
@@ -146,7 +145,7 @@ export class ChangeLog {
   /** Rejects everything that waits. */
   close(): void {
     this.#isFollowing = false;
-    for (const { reject } of [...this.#unsent.splice(0), ...[...this.#sent.values()].flat()]) reject(left());
+    for (const { reject } of [...this.#unsent.splice(0), ...[...this.#sent.values()].flat()]) reject(leftCluster());
     this.#sent.clear();
   }
 
@@ -182,7 +181,7 @@ export class ChangeLog {
     const [writer] = await database.persist(attempt).finally(() => this.#pinned.delete(serial));
     if (writer?.count !== 1) {
       fence.close();
-      throw left();
+      throw leftCluster();
     }
   }
 
@@ -226,17 +225,17 @@ export class ChangeLog {
     const isKnown = first?.number === this.#position && first.gateway === last?.gateway && first.serial === last.serial;
     if (first === undefined) fence.close();
     else if (this.#position > 0 && !isKnown) fence.close("the database has lost changes that this gateway has applied");
-    if (fence.isClosed) throw left();
+    if (fence.isClosed) throw leftCluster();
     return page.filter(({ number }) => number > this.#position);
   }
 
   async #apply(rows: readonly Row[]): Promise<void> {
     const { id, fence, apply } = this.#options;
-    if (!this.#isFollowing) throw left();
+    if (!this.#isFollowing) throw leftCluster();
     const entries = rows.map(entriesOf);
     const outcomes = await apply(entries.flat()).catch((error: unknown) => {
       if (this.#isFollowing) fence.close("the local copies cannot be written", error);
-      throw left();
+      throw leftCluster();
     });
     let first = 0;
     for (const [index, row] of rows.entries()) {
@@ -255,8 +254,4 @@ export class ChangeLog {
     }
     this.#sent.delete(serial);
   }
-}
-
-function left(): StorageError {
-  return new StorageError("away", "The gateway has left its cluster.");
 }

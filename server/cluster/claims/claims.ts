@@ -1,7 +1,6 @@
-import { StorageError } from "../../../log/storage-error.ts";
 import { type Claim, Elsewhere, type Peer } from "../../foundation/gateways.ts";
 import { SerialQueue } from "../../foundation/serial-queue.ts";
-import type { Database, Prepared } from "../database/database.ts";
+import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
 
@@ -87,7 +86,7 @@ export class Claims {
         const { isTaken, isMember, id, address } = row as ClaimRow;
         if (!isMember) {
           this.#fence.close();
-          throw new StorageError("away", "The gateway has left its cluster.");
+          throw leftCluster();
         }
         if (id !== null) throw new Elsewhere(key, { id, address });
         // Otherwise another gateway has claimed it at the same moment, and the next attempt finds it.

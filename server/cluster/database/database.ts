@@ -68,7 +68,7 @@ export class Database {
 
   /** Runs a statement once. If it fails with an error that `isPassing`, it may have taken effect. */
   async once<Row>(sql: string | Prepared, params: readonly unknown[] = [], answerMs = ANSWER_MS): Promise<Row[]> {
-    if (this.#closing.signal.aborted) throw closed();
+    if (this.#closing.signal.aborted) throw leftCluster();
     const pool = this.#pool;
     try {
       return (await pool.query(configOf(sql, params, answerMs))).rows as Row[];
@@ -94,7 +94,7 @@ export class Database {
         this.#setAway(null);
         return result;
       } catch (error) {
-        if (this.#closing.signal.aborted) throw closed();
+        if (this.#closing.signal.aborted) throw leftCluster();
         if (!isPassing(error)) throw error;
         this.#setAway(error);
       }
@@ -106,7 +106,7 @@ export class Database {
 
   /** Runs a function in a transaction, once. @param mode for example `ISOLATION LEVEL REPEATABLE READ` */
   async transaction<T>(run: (query: Query) => Promise<T>, { mode = "", answerMs = 12 * ANSWER_MS } = {}): Promise<T> {
-    if (this.#closing.signal.aborted) throw closed();
+    if (this.#closing.signal.aborted) throw leftCluster();
     const client = await this.#pool.connect();
     const query: Query = async (sql, params = []) => (await client.query(configOf(sql, params, answerMs))).rows;
     try {
@@ -191,6 +191,7 @@ function configOf(sql: string | Prepared, params: readonly unknown[], answerMs: 
   return config;
 }
 
-function closed(): StorageError {
+/** Returns the error for work of a gateway that is gone, or has shut down. */
+export function leftCluster(): StorageError {
   return new StorageError("away", "The gateway has left its cluster.");
 }

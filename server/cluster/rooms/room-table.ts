@@ -1,8 +1,7 @@
-import { StorageError } from "../../../log/storage-error.ts";
 import { seqOf } from "../../../rooms/src/core/events.ts";
 import type { RemovedEvents } from "../../../rooms/src/core/storage.ts";
 import type { StoredLog } from "../../rooms/room-logs.ts";
-import type { Query } from "../database/database.ts";
+import { leftCluster, type Query } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 
 /** A row of `room_logs`. */
@@ -117,7 +116,7 @@ export class RoomTable {
 
   async #write<Row>(sql: string, ...params: unknown[]): Promise<Row> {
     const [row] = await this.#query<Row>(sql, [this.#gatewayId, ...params]);
-    if (row === undefined) throw new StorageError("away", "The gateway has left its cluster.");
+    if (row === undefined) throw leftCluster();
     return row;
   }
 }
