@@ -1,13 +1,13 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Browser, Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import type { AuditEntry } from "../../generated/gateway/types.ts";
+import { freePort } from "../../scripts/test/free-port.ts";
 import { CommandProcess } from "../cli/testing/command-process.ts";
 import { addAuthenticator, openConsole } from "../console/e2e/console-page.ts";
 import { startBrowser } from "../testing/browser.ts";
@@ -39,14 +39,6 @@ function lineOf({ stdout }: ChildProcess, pattern: RegExp): Promise<string> {
       if (found !== undefined) resolve(found);
     });
   });
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as { port: number };
-  await new Promise((resolve) => server.close(resolve));
-  return port;
 }
 
 /** Creates an account by an invitation, in a browser profile of its own. */

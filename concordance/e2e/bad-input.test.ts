@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import { freePort } from "../testing/free-port.ts";
+import { freePort } from "../../scripts/test/free-port.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { kv, type RestRequest, rest } from "../testing/rest.ts";
 import { Stream } from "../testing/stream.ts";

@@ -1,7 +1,7 @@
 import { cp, rm } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
+import { freePort } from "../../scripts/test/free-port.ts";
 import { Cluster, statusOf, until } from "../testing/cluster.ts";
-import { freePort } from "../testing/free-port.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { kv, rest } from "../testing/rest.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";

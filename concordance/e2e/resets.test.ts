@@ -2,7 +2,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { freePort } from "../testing/free-port.ts";
+import { freePort } from "../../scripts/test/free-port.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { rest } from "../testing/rest.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";

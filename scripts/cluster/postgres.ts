@@ -7,7 +7,7 @@ import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import pg from "pg";
-import { freePort } from "../../concordance/testing/free-port.ts";
+import { freePort } from "../test/free-port.ts";
 
 export interface PostgresOptions {
   /** Folder of its data, which is created if it is missing. By default a temporary one, which `stop` removes. */

@@ -1,10 +1,10 @@
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterAll, expect, onTestFinished } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { freePort } from "../../scripts/test/free-port.ts";
 import { until } from "./concordance-process.ts";
 import { GatewayProcess } from "./gateway-process.ts";
 
@@ -212,12 +212,4 @@ export async function deviceOf(at: IdentityGateway | Person, person: Person): Pr
   expect({ status, body }).toEqual({ status: 200, body: { token_type: "refresh_token", refresh_token: expect.any(String) } });
   expect((await device.auth("device/token", deviceGrant(code.device_code))).status).toBe(400);
   return body.refresh_token;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address() as { port: number };
-  await new Promise((resolve) => server.close(resolve));
-  return port;
 }

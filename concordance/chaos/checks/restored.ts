@@ -1,8 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Change } from "../../../generated/concordance/types.ts";
+import { freePort } from "../../../scripts/test/free-port.ts";
 import { runCommand } from "../../testing/command.ts";
-import { freePort } from "../../testing/free-port.ts";
 import { NodeProcess } from "../../testing/node-process.ts";
 import { rest } from "../../testing/rest.ts";
 import { compareEntries, download } from "./end-state.ts";

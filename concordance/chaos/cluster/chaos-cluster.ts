@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterStatus } from "../../../generated/concordance/types.ts";
-import { freePort } from "../../testing/free-port.ts";
+import { freePort } from "../../../scripts/test/free-port.ts";
 import { rest } from "../../testing/rest.ts";
 import { Links } from "../network/links.ts";
 import { ChaosNode } from "./chaos-node.ts";

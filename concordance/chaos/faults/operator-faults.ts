@@ -1,7 +1,7 @@
 import { cp, rm } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterStatus } from "../../../generated/concordance/types.ts";
-import { freePort } from "../../testing/free-port.ts";
+import { freePort } from "../../../scripts/test/free-port.ts";
 import { rest } from "../../testing/rest.ts";
 import type { ChaosNode } from "../cluster/chaos-node.ts";
 import { flood } from "../load/flood.ts";

@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { mkdir } from "node:fs/promises";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { freePort } from "../../test/free-port.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { percentile, report } from "../result.ts";
 
@@ -62,14 +63,5 @@ function answers(port: number): Promise<boolean> {
       socket.destroy();
     });
     socket.once("error", () => resolve(false));
-  });
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, "127.0.0.1", () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => resolve(port));
-    });
   });
 }

@@ -1,22 +1,14 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { createServer } from "node:http";
 import { createInterface } from "node:readline";
 import { expect, onTestFinished, test } from "vitest";
+import { freePort } from "../../../scripts/test/free-port.ts";
 import { startTestGateway } from "../../testing/test-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
 const PAGE = await Page.read("docs/webhooks.md");
 const WRITTEN_PORT = "3000";
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
-
-async function freePort(): Promise<string> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  return String(typeof address === "object" ? address?.port : "");
-}
 
 /** Starts a receiver of the page on a port. It ends with the test. */
 async function startReceiver(language: "ts" | "python", port: string, secret: string): Promise<ChildProcess> {
@@ -35,7 +27,7 @@ test.each([
 ] as const)("the receiver in %s accepts deliveries with its secret, and no others", async (language, isInstalled) => {
   if (!isInstalled) return;
   const gateway = await startTestGateway({ config: { webhookNetworks: ["127.0.0.1"] } });
-  const port = await freePort();
+  const port = String(await freePort());
   const create = async () => {
     const body = { url: `http://127.0.0.1:${port}`, types: ["session."] };
     return (await (await gateway.request("POST", "/api/v1/webhooks", { body })).json()) as { id: string; secret: string };
