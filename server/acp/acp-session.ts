@@ -258,7 +258,7 @@ export class AcpSession implements Subscriber {
   #isUnanswerable(request: UserRequest): boolean {
     const watchers = [...this.#options.broadcaster.participants(this.session.record.id)];
     if (!watchers.every((watcher) => watcher instanceof AcpSession && !watcher.canAsk(request))) return false;
-    if (this.session.ownerOf(request.turnId) === SYSTEM_USER) return true;
+    if (this.session.turn.ownerOf(request.turnId) === SYSTEM_USER) return true;
     return watchers.some((watcher) => watcher instanceof AcpSession && watcher.prompts.owns(request.turnId));
   }
 }

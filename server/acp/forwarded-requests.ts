@@ -138,7 +138,7 @@ export class ForwardedRequests {
   async #answer({ requestId }: UserRequest, answer: RequestAnswer): Promise<void> {
     const { member, session } = this.#options;
     try {
-      await session.answer(requestId, answer, member.userId);
+      await session.turn.answer(requestId, answer, member.userId);
     } catch (error) {
       // Another client has answered first.
       if (!(error instanceof GatewayError && error.code === "QUESTION_NOT_FOUND")) throw error;

@@ -140,7 +140,7 @@ export class Prompts {
   leave(reason: GatewayError): void {
     const { session, host } = this.#options;
     for (const { turnId, end } of this.#open) {
-      if (turnId !== null && host !== null) session.releaseHost(turnId, host.host);
+      if (turnId !== null && host !== null) session.turn.releaseHost(turnId, host.host);
       end.reject(reason);
     }
     this.#open.clear();
@@ -153,7 +153,7 @@ export class Prompts {
   /** Only the user who started a turn may provide its files and terminals. */
   #hostTurn(turnId: string, isNew: boolean): void {
     const { session, member, host } = this.#options;
-    if (host !== null && (isNew || session.ownerOf(turnId) === member.userId)) session.setHost(turnId, host.host);
+    if (host !== null && (isNew || session.turn.ownerOf(turnId) === member.userId)) session.turn.setHost(turnId, host.host);
   }
 
   #cancel(prompt: Prompt): void {
@@ -164,7 +164,7 @@ export class Prompts {
   async #stop(): Promise<void> {
     const { session, member, warn } = this.#options;
     try {
-      await session.stop(member.userId);
+      await session.turn.stop(member.userId);
     } catch (error) {
       // The turn has ended by itself, or is already being stopped.
       if (!(error instanceof GatewayError && error.code === "NO_ACTIVE_TURN")) warn("failed to stop a turn", error);

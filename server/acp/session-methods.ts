@@ -83,7 +83,7 @@ export class SessionMethods {
     const session = await this.find(caller, created.id);
     try {
       session.mcpServers = params.mcpServers ?? [];
-      await session.activate();
+      await session.agent.activate();
       const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false });
       return { sessionId: created.id, ...settingsOf(session, caller), _meta: metaOf(session, opened) };
     } catch (error) {
@@ -139,14 +139,14 @@ export class SessionMethods {
 
   async setMode({ sessionId, modeId }: SetSessionModeRequest, caller: AcpCaller): Promise<object> {
     const session = await this.find(caller, sessionId);
-    await session.setMode(modeId, caller.member.userId);
+    await session.agent.setMode(modeId, caller.member.userId);
     return {};
   }
 
   async setConfigOption(params: SetSessionConfigOptionRequest, caller: AcpCaller): Promise<SetSessionConfigOptionResponse> {
     const session = await this.find(caller, params.sessionId);
     const { value } = params;
-    await session.setOption(params.configId, typeof value === "boolean" ? value : String(value), caller.member.userId, "/configId");
+    await session.agent.setOption(params.configId, typeof value === "boolean" ? value : String(value), caller.member.userId, "/configId");
     return { configOptions: settingsOf(session, caller).configOptions ?? [] };
   }
 
@@ -188,7 +188,7 @@ export class SessionMethods {
     if (mcpServers.length > 0) session.mcpServers = mcpServers;
     try {
       if (isDown(session)) caller.client.countSessionCall();
-      await session.activate();
+      await session.agent.activate();
     } catch (error) {
       this.#warn(caller, session)("failed to start the agent of an opened session", error);
     }

@@ -3,13 +3,13 @@ import { openTestSessions } from "./testing/test-sessions.ts";
 
 test("an agent can be started without a turn, and then runs the next turn", async () => {
   const { session, agents, accept, story } = await openTestSessions();
-  await session.activate();
+  await session.agent.activate();
   expect(agents.started).toBe(1);
   expect(session.state.status).toBe("ready");
   const { begin } = await accept();
   begin();
   (await agents.next()).complete();
-  await session.activate();
+  await session.agent.activate();
   expect(agents.started).toBe(1);
   expect(await story()).toEqual(["activating", "ready", "turn_started", "running"]);
 });
@@ -17,7 +17,7 @@ test("an agent can be started without a turn, and then runs the next turn", asyn
 test("concurrent requests to start the agent start only one", async () => {
   const { session, agents } = await openTestSessions();
   const release = agents.holdStarts();
-  const wanted = [session.activate(), session.activate(), session.activate()];
+  const wanted = [session.agent.activate(), session.agent.activate(), session.agent.activate()];
   release();
   await Promise.all(wanted);
   expect(agents.started).toBe(1);
@@ -27,18 +27,18 @@ test("a failed start is reported to all waiting callers, and the next call tries
   const { session, agents, story } = await openTestSessions();
   agents.failNextStart();
   const release = agents.holdStarts();
-  const wanted = [session.activate(), session.activate()];
+  const wanted = [session.agent.activate(), session.agent.activate()];
   release();
   for (const refused of wanted)
     await expect(refused).rejects.toMatchObject({ code: "AGENT_UNAVAILABLE", message: "The agent is not there." });
-  await session.activate();
+  await session.agent.activate();
   expect(await story()).toEqual(["activating", "error", "activating", "ready"]);
 });
 
 test("turns accepted while the agent is starting run in order once it is ready", async () => {
   const { session, agents, accept } = await openTestSessions();
   const release = agents.holdStarts();
-  const wanted = session.activate();
+  const wanted = session.agent.activate();
   const first = await accept();
   first.begin();
   const second = await accept("bob", "queue");
@@ -54,11 +54,11 @@ test("turns accepted while the agent is starting run in order once it is ready",
 test("stopping a turn does not abandon the start of an agent that was also requested independently", async () => {
   const { session, agents, accept, story } = await openTestSessions();
   const release = agents.holdStarts();
-  const wanted = session.activate();
+  const wanted = session.agent.activate();
   const { begin } = await accept();
   begin();
-  await session.stop("bob");
-  await expect(session.stop("bob")).rejects.toMatchObject({ code: "NO_ACTIVE_TURN" });
+  await session.turn.stop("bob");
+  await expect(session.turn.stop("bob")).rejects.toMatchObject({ code: "NO_ACTIVE_TURN" });
   release();
   await wanted;
   expect(agents.started).toBe(1);
@@ -70,8 +70,8 @@ test("a caller waiting for an agent whose start is abandoned with its turn gets 
   const release = agents.holdStarts();
   const { begin } = await accept();
   begin();
-  await session.stop("bob");
-  const wanted = session.activate();
+  await session.turn.stop("bob");
+  const wanted = session.agent.activate();
   release();
   await wanted;
   expect(session.state.status).toBe("ready");
@@ -80,31 +80,31 @@ test("a caller waiting for an agent whose start is abandoned with its turn gets 
 test("an agent is not started in a closing session, and waiting callers get an error", async () => {
   const { session, agents } = await openTestSessions();
   agents.holdStarts();
-  const wanted = session.activate();
+  const wanted = session.agent.activate();
   await session.close("archived");
   await expect(wanted).rejects.toMatchObject({ code: "SESSION_ARCHIVED" });
-  await expect(session.setMode("auto", "ada")).rejects.toMatchObject({ code: "SESSION_ARCHIVED" });
+  await expect(session.agent.setMode("auto", "ada")).rejects.toMatchObject({ code: "SESSION_ARCHIVED" });
   session.reopen();
   await session.close("deleted");
-  await expect(session.activate()).rejects.toMatchObject({ code: "INVALID_STATE" });
+  await expect(session.agent.activate()).rejects.toMatchObject({ code: "INVALID_STATE" });
 });
 
 test("an agent that becomes ready after its start was abandoned is killed", async () => {
   const { session, agents } = await openTestSessions();
   const release = agents.holdStarts();
-  const wanted = session.activate();
+  const wanted = session.agent.activate();
   wanted.catch(() => undefined);
   await session.close("archived");
   release();
   session.reopen();
-  await session.activate();
+  await session.agent.activate();
   expect(session.state.status).toBe("ready");
 });
 
 test("closeIdleAgent shuts down an idle agent, but not one with a running or starting turn", async () => {
   const { session, agents, accept, story } = await openTestSessions();
   session.closeIdleAgent();
-  await session.activate();
+  await session.agent.activate();
   const accepting = accept();
   session.closeIdleAgent();
   const { begin } = await accepting;
@@ -118,7 +118,7 @@ test("closeIdleAgent shuts down an idle agent, but not one with a running or sta
   while (session.isBusy) await new Promise(setImmediate);
   session.closeIdleAgent();
   expect(session.state.status).toBe("deactivating");
-  await session.activate();
+  await session.agent.activate();
   expect(agents.started).toBe(2);
   expect(await story()).toEqual([
     ...["activating", "ready", "turn_started", "running", "turn_complete", "ready"],
@@ -130,10 +130,10 @@ test("each start uses the latest MCP servers", async () => {
   const { session, agents } = await openTestSessions();
   const server = (name: string) => ({ name, command: "node", args: [], env: [{ name: "TOKEN", value: "secret" }] });
   session.mcpServers = [server("first")];
-  await session.activate();
+  await session.agent.activate();
   session.mcpServers = [server("second")];
   expect(agents.context?.mcpServers).toEqual([server("first")]);
   session.closeIdleAgent();
-  await session.activate();
+  await session.agent.activate();
   expect(agents.context?.mcpServers).toEqual([server("second")]);
 });

@@ -122,7 +122,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    * is part of the next `session_activity`. Never rejects.
    */
   async nameAfter(prompt: string, session: SessionRuntime, tenantId: string): Promise<void> {
-    const name = session.nameFrom(prompt);
+    const name = session.naming.nameFrom(prompt);
     if (name === null) return;
     const answer = session.nextAnswer();
     if (await this.#setName(name, session, tenantId)) void this.#improveName(prompt, answer, session, tenantId);
@@ -132,11 +132,11 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async #improveName(prompt: string, answered: Promise<string | null>, session: SessionRuntime, tenantId: string): Promise<void> {
     const { titleFor, activity, warn } = this.#options;
     const answer = await answered;
-    if (answer === null || !session.isNamedByPrompt) return;
+    if (answer === null || !session.naming.isNamedByPrompt) return;
     try {
       const written = await titleFor(tenantId, session.record.agentType, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
       const name = titleOf(written?.trim().replace(/^["'“„«]+|["'”“».]+$/g, "") ?? "");
-      if (name === null || !session.isNamedByPrompt) return;
+      if (name === null || !session.naming.isNamedByPrompt) return;
       if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);
     } catch (error) {
       warn(tenantId, session.record.id, "no model has named a session", error);
@@ -251,7 +251,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    */
   #change(call: SessionCall, change: SessionChange, expectedVersion?: number, also: AlsoStore = () => []): Promise<Session> {
     const { record } = call.session;
-    if (change.name !== undefined) call.session.keepName();
+    if (change.name !== undefined) call.session.naming.keepName();
     return this.#changes.run(record.id, () => this.#changeNow(call, change, expectedVersion, also));
   }
 

@@ -5,12 +5,12 @@ import type { SessionCall } from "./session-call.ts";
 /** Changes the modes and options of agents. */
 export class SettingsService implements SettingsHandlers<SessionCall> {
   async setMode({ type, sessionId, modeId }: SetModeReceived, call: SessionCall) {
-    await call.session.setMode(modeId, call.membership.userId);
+    await call.session.agent.setMode(modeId, call.membership.userId);
     return { messageType: type, sessionId };
   }
 
   async setOption({ type, sessionId, optionId, value }: SetOptionReceived, call: SessionCall) {
-    await call.session.setOption(optionId, value, call.membership.userId);
+    await call.session.agent.setOption(optionId, value, call.membership.userId);
     return { messageType: type, sessionId };
   }
 }
@@ -23,7 +23,7 @@ export class SessionSettingsOperations implements rest.SessionSettingsOperations
   }
 
   async update({ body }: rest.SessionSettingsUpdateInput, call: SessionCall) {
-    await call.session.changeSettings(body, call.membership.userId);
+    await call.session.agent.changeSettings(body, call.membership.userId);
     return this.read({ sessionId: call.session.record.id }, call);
   }
 }

@@ -57,13 +57,13 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
 
   /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
   async stopTurn({ type, sessionId }: StopTurnReceived, call: SessionCall, keep?: Keep<string>) {
-    const turnId = await call.session.stop(call.membership.userId, keep);
+    const turnId = await call.session.turn.stop(call.membership.userId, keep);
     return { messageType: type, sessionId, turnId };
   }
 
   /** @param keep see `stopTurn` */
   async steer({ type, sessionId, content }: SteerReceived, call: SessionCall, keep?: Keep<string>) {
-    const turnId = await call.session.steer(content, call.membership.userId, keep);
+    const turnId = await call.session.turn.steer(content, call.membership.userId, keep);
     return { messageType: type, sessionId, turnId };
   }
 
@@ -74,7 +74,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     keep?: Keep<string>,
   ) {
     const answer = { dismissed, ...(answers === undefined ? {} : { answers }), ...(optionId === undefined ? {} : { optionId }) };
-    await call.session.answer(requestId, answer, call.membership.userId, keep);
+    await call.session.turn.answer(requestId, answer, call.membership.userId, keep);
     return { messageType: type, sessionId };
   }
 }

@@ -14,8 +14,8 @@ test("a start that was abandoned while its workspace was prepared starts no agen
   });
   (await accept()).begin();
   await preparing.promise;
-  await session.stop("ada");
-  await session.activate();
+  await session.turn.stop("ada");
+  await session.agent.activate();
   slow.resolve();
   // The first start goes on after its provisions, and first stores the versions of the files.
   await new Promise(setImmediate);

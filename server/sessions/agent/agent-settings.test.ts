@@ -9,7 +9,7 @@ import { UNPROMPTED_CHANGES } from "./agent-profile.ts";
 /** A session whose agent has reported its settings. */
 async function settled() {
   const sessions = await openTestSessions();
-  await sessions.session.activate();
+  await sessions.session.agent.activate();
   sessions.agents.context?.settingsChanged(scriptedSettings());
   const changes = async () => {
     const events = await sessions.events();
@@ -22,15 +22,15 @@ async function settled() {
 test("settings are null before the agent has reported any", async () => {
   const { session } = await openTestSessions();
   expect([session.settings, session.commands]).toEqual([null, []]);
-  await session.activate();
+  await session.agent.activate();
   expect([session.settings, session.commands]).toEqual([null, []]);
-  await expect(session.setMode("auto", "ada")).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
+  await expect(session.agent.setMode("auto", "ada")).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
 test("setMode starts the agent if necessary, and resolves once the change is committed with the user's ID", async () => {
   const { session, agents, changes } = await settled();
   session.closeIdleAgent();
-  await session.setMode("auto", "bob");
+  await session.agent.setMode("auto", "bob");
   expect(agents.started).toBe(2);
   expect(session.settings?.modes?.currentModeId).toBe("auto");
   expect(session.log.committedSeq).toBe(session.log.lastSeq);
@@ -52,7 +52,7 @@ test.each([
       options: options.map((option) => (option.optionId === setting ? { ...option, value: given } : option)),
     });
   };
-  await session.setOption(optionId, value, "bob");
+  await session.agent.setOption(optionId, value, "bob");
   expect((await changes()).at(-1)).toMatchObject({
     userId: "bob",
     options: expect.arrayContaining([expect.objectContaining({ optionId, value })]),
@@ -69,7 +69,7 @@ test.each([
   const { session, agents, changes } = await settled();
   let heard = 0;
   agents.onSet = async () => void heard++;
-  const set = setting === "mode" ? session.setMode(String(value), "bob") : session.setOption(setting, value, "bob");
+  const set = setting === "mode" ? session.agent.setMode(String(value), "bob") : session.agent.setOption(setting, value, "bob");
   await expect(set).rejects.toMatchObject({ code: "INVALID_MESSAGE", data: { details: [{ path }] } });
   expect(heard).toBe(0);
   expect(await changes()).toHaveLength(1);
@@ -82,7 +82,7 @@ test("a change by the agent during a user's change is attributed to the agent", 
     context.settingsChanged(scriptedSettings("auto", true));
     context.settingsChanged(scriptedSettings("auto", false));
   };
-  await session.setMode("auto", "bob");
+  await session.agent.setMode("auto", "bob");
   agents.context?.settingsChanged(scriptedSettings("plan"));
   expect((await changes()).map(({ userId }) => userId)).toEqual([undefined, undefined, "bob", undefined, undefined]);
 });
@@ -99,7 +99,7 @@ test("concurrent changes by two users are attributed to each of them", async () 
       mode.resolve();
     }
   };
-  await Promise.all([session.setMode("auto", "ada"), session.setOption("loud", true, "bob")]);
+  await Promise.all([session.agent.setMode("auto", "ada"), session.agent.setOption("loud", true, "bob")]);
   expect((await changes()).map(({ userId }) => userId)).toEqual([undefined, "bob", "ada"]);
 });
 
@@ -108,12 +108,12 @@ test("a setting stays unchanged if the agent rejects it or exits", async () => {
   agents.onSet = async () => {
     throw new AgentError({ code: "AGENT_FAILED", message: "Not now, see /home/ada/.secret." });
   };
-  await expect(session.setMode("auto", "bob")).rejects.toMatchObject({
+  await expect(session.agent.setMode("auto", "bob")).rejects.toMatchObject({
     code: "AGENT_FAILED",
     message: expect.not.stringContaining("/home"),
   });
   agents.onSet = () => new Promise(() => agents.crash());
-  await expect(session.setMode("auto", "bob")).rejects.toMatchObject({ code: "AGENT_FAILED" });
+  await expect(session.agent.setMode("auto", "bob")).rejects.toMatchObject({ code: "AGENT_FAILED" });
   expect(session.state.status).toBe("error");
   expect(await changes()).toHaveLength(1);
 });
@@ -142,7 +142,7 @@ test("reports of an agent are ignored after its shutdown and after an abandoned 
   const former = agents.context;
   session.closeIdleAgent();
   former?.settingsChanged(scriptedSettings("plan"));
-  await session.activate();
+  await session.agent.activate();
   former?.settingsChanged(scriptedSettings("plan"));
   former?.commandsChanged([{ name: "ghost", description: "" }]);
   expect(session.commands).toEqual([]);
@@ -160,13 +160,13 @@ test("an agent that exceeds the limit of changes outside of turns is killed", as
   expect(session.state.status).toBe("deactivating");
   agents.context?.settingsChanged(scriptedSettings("ask"));
   expect(await changes()).toHaveLength(UNPROMPTED_CHANGES + 1);
-  await session.activate();
+  await session.agent.activate();
   expect(agents.started).toBe(2);
 });
 
 test("changes by users do not count towards the limit", async () => {
   const { session, changes } = await settled();
-  for (let change = 0; change <= UNPROMPTED_CHANGES; change++) await session.setMode(change % 2 ? "ask" : "auto", "bob");
+  for (let change = 0; change <= UNPROMPTED_CHANGES; change++) await session.agent.setMode(change % 2 ? "ask" : "auto", "bob");
   expect(session.state.status).toBe("ready");
   expect(await changes()).toHaveLength(UNPROMPTED_CHANGES + 2);
 });
@@ -174,7 +174,7 @@ test("changes by users do not count towards the limit", async () => {
 test("an agent that exceeds the limit while starting is abandoned, and waiting callers get an error", async () => {
   const { session, agents } = await openTestSessions();
   agents.holdStarts();
-  const wanted = session.activate();
+  const wanted = session.agent.activate();
   await expect.poll(() => agents.context).toBeDefined();
   for (let change = 0; change <= UNPROMPTED_CHANGES; change++)
     agents.context?.settingsChanged(scriptedSettings(change % 2 ? "auto" : "ask"));

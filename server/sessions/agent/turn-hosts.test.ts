@@ -8,9 +8,9 @@ const [ADA, BOB] = [hostOf("ada"), hostOf("bob")];
 test("a host serves only the turn that it was set for, from start to end", async () => {
   const { session, agents, accept } = await openTestSessions();
   const first = await accept("ada");
-  session.setHost(first.turnId, ADA);
+  session.turn.setHost(first.turnId, ADA);
   const second = await accept("bob", "queue");
-  session.setHost(second.turnId, BOB);
+  session.turn.setHost(second.turnId, BOB);
   const third = await accept("eve", "queue");
   for (const { begin } of [first, second, third]) begin();
   for (const host of [ADA, BOB, null]) {
@@ -27,7 +27,7 @@ test("a host serves only the turn that it was set for, from start to end", async
 test("a host is removed when the agent has ended the turn, while file versions are still being stored", async () => {
   const { session, agents, accept } = await openTestSessions();
   const { turnId, begin } = await accept();
-  session.setHost(turnId, ADA);
+  session.turn.setHost(turnId, ADA);
   begin();
   const turn = await agents.next();
   turn.complete();
@@ -43,9 +43,9 @@ test("a host that reconnects during its turn serves it again, and one that leave
   begin();
   const turn = await agents.next();
   expect(agents.context?.host()).toBeNull();
-  session.setHost(turnId, ADA);
+  session.turn.setHost(turnId, ADA);
   expect(agents.context?.host()).toBe(ADA);
-  session.releaseHost(turnId, ADA);
+  session.turn.releaseHost(turnId, ADA);
   expect(agents.context?.host()).toBeNull();
   turn.complete();
 });
@@ -55,9 +55,9 @@ test("releasing an old host does not remove its successor", async () => {
   const { turnId, begin } = await accept();
   begin();
   const turn = await agents.next();
-  session.setHost(turnId, ADA);
-  session.setHost(turnId, BOB);
-  session.releaseHost(turnId, ADA);
+  session.turn.setHost(turnId, ADA);
+  session.turn.setHost(turnId, BOB);
+  session.turn.releaseHost(turnId, ADA);
   expect(agents.context?.host()).toBe(BOB);
   turn.complete();
 });
@@ -72,14 +72,14 @@ test("steering or an answer by another user removes the host for the rest of the
       const { turnId, begin } = await accept();
       begin();
       const turn = await agents.next();
-      session.setHost(turnId, ADA);
+      session.turn.setHost(turnId, ADA);
       if (how === "steer") {
-        await session.steer("now this", userId);
+        await session.turn.steer("now this", userId);
       } else {
         const answered = turn.output.requestPermission({ title: "May I?", options: [{ optionId: "y", name: "Yes", kind: "allow_once" }] });
         await expect.poll(() => session.state.requests.size).toBe(1);
         const [requestId = ""] = session.state.requests.keys();
-        await session.answer(requestId, { optionId: "y", dismissed: false }, userId);
+        await session.turn.answer(requestId, { optionId: "y", dismissed: false }, userId);
         await answered;
       }
       expect(agents.context?.host(), `${how} by ${userId}`).toBe(host);
@@ -92,13 +92,13 @@ test.each(["complete", "crash", "stop before it begins"])("no host can be set af
   const { session, agents, accept } = await openTestSessions();
   const release = how.startsWith("stop") ? agents.holdStarts() : () => undefined;
   const { turnId, begin } = await accept();
-  session.setHost(turnId, ADA);
+  session.turn.setHost(turnId, ADA);
   begin();
   if (how === "complete") (await agents.next()).complete();
   else if (how === "crash") await agents.next().then(() => agents.crash());
-  else await session.stop("ada");
+  else await session.turn.stop("ada");
   await expect.poll(() => session.state.active).toBeNull();
-  session.setHost(turnId, BOB);
+  session.turn.setHost(turnId, BOB);
   release();
   const next = await accept("eve");
   next.begin();
@@ -108,7 +108,7 @@ test.each(["complete", "crash", "stop before it begins"])("no host can be set af
 
 test("no host can be set for an unknown turn", async () => {
   const { session, agents, accept } = await openTestSessions();
-  session.setHost("00000000-0000-4000-8000-000000000000", ADA);
+  session.turn.setHost("00000000-0000-4000-8000-000000000000", ADA);
   const { begin } = await accept();
   begin();
   await agents.next();
@@ -117,12 +117,12 @@ test("no host can be set for an unknown turn", async () => {
 
 test("an old agent cannot reach the host of a turn of its successor", async () => {
   const { session, agents, accept } = await openTestSessions();
-  await session.activate();
+  await session.agent.activate();
   const former = agents.context;
   agents.crash();
   await expect.poll(() => session.state.status).toBe("error");
   const { turnId, begin } = await accept();
-  session.setHost(turnId, ADA);
+  session.turn.setHost(turnId, ADA);
   begin();
   await agents.next();
   expect(agents.context?.host()).toBe(ADA);
@@ -131,9 +131,9 @@ test("an old agent cannot reach the host of a turn of its successor", async () =
 
 test("there is no host between turns and while the agent is starting without a turn", async () => {
   const { session, agents, accept } = await openTestSessions();
-  await session.activate();
+  await session.agent.activate();
   expect(agents.context?.host()).toBeNull();
   const { turnId } = await accept();
-  session.setHost(turnId, ADA);
+  session.turn.setHost(turnId, ADA);
   expect(agents.context?.host()).toBeNull();
 });

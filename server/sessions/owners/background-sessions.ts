@@ -111,7 +111,7 @@ export async function requireMember(
 /** Stops a turn, or withdraws it if it is queued. Does nothing if it has ended or is being stopped. */
 export async function stopTurn(session: SessionRuntime, turnId: string, userId: string): Promise<void> {
   if (session.queue.positionOf(turnId) > 0) await session.queue.withdraw(turnId, userId);
-  else if (session.state.active?.turn.turnId === turnId && session.state.active.phase !== "stopping") await session.stop(userId);
+  else if (session.state.active?.turn.turnId === turnId && session.state.active.phase !== "stopping") await session.turn.stop(userId);
 }
 
 /** Returns null for the error of a session that does not exist. @throws any other error */

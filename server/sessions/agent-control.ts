@@ -1,0 +1,70 @@
+import { GatewayError } from "../request/gateway-error.ts";
+import type { SessionDriver } from "./agent/session-driver.ts";
+import type { SessionLog } from "./log/session-log.ts";
+import type { SessionLoop } from "./session-loop.ts";
+import { checkMode, checkOption, inOptions, type OptionFields, type SettingsChange } from "./state/setting-checks.ts";
+
+/** Starts the agent of a session and changes its settings. */
+export class AgentControl {
+  readonly #loop: SessionLoop;
+  readonly #log: SessionLog;
+  readonly #driver: SessionDriver;
+
+  constructor(loop: SessionLoop, log: SessionLog, driver: SessionDriver) {
+    this.#loop = loop;
+    this.#log = log;
+    this.#driver = driver;
+  }
+
+  /**
+   * Starts the agent unless it is running. Resolves when the agent is ready or running a turn.
+   *
+   * @throws GatewayError the code of the failure if the agent cannot be started; SESSION_ARCHIVED; INVALID_STATE while the session is
+   * closing
+   */
+  async activate(): Promise<void> {
+    for (;;) {
+      const { status, closing } = this.#loop.state;
+      if (closing === "archived") throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+      if (closing !== null) throw new GatewayError("INVALID_STATE", "The session is closing.");
+      if (status === "ready" || status === "running" || status === "waiting") return;
+      this.#log.assertNotStalled();
+      this.#loop.dispatch({ kind: "activate" });
+      const failure = await this.#loop.nextStatusChange();
+      if (failure !== null) throw new GatewayError(failure.code, failure.message);
+    }
+  }
+
+  /**
+   * Changes settings of the agent, starting the agent if necessary. Resolves when the changes are committed. Changes nothing if one of
+   * them is invalid.
+   *
+   * @param fields paths of an option in the request, for errors
+   * @throws GatewayError INVALID_MESSAGE for an unknown setting or an invalid value, AGENT_FAILED, UPSTREAM_TIMEOUT; otherwise as
+   * `activate`
+   */
+  async changeSettings({ modeId, options = {} }: SettingsChange, userId: string, fields: OptionFields = inOptions): Promise<void> {
+    const changed = Object.entries(options);
+    if (modeId === undefined && changed.length === 0) return;
+    await this.activate();
+    if (modeId !== undefined) checkMode(this.#loop.state.settings, modeId);
+    for (const [optionId, value] of changed) checkOption(this.#loop.state.settings, optionId, value, fields(optionId));
+    if (modeId !== undefined) await this.#driver.setMode(modeId, userId);
+    for (const [optionId, value] of changed) await this.#driver.setOption(optionId, value, userId);
+    await this.#log.whenPersisted();
+  }
+
+  /** Switches the agent to another mode. Otherwise like `changeSettings`. */
+  setMode(modeId: string, userId: string): Promise<void> {
+    return this.changeSettings({ modeId }, userId);
+  }
+
+  /**
+   * Sets an option of the agent. Otherwise like `changeSettings`.
+   *
+   * @param idField path of the option's ID in the request, for errors
+   */
+  setOption(optionId: string, value: string | boolean, userId: string, idField = "/optionId"): Promise<void> {
+    return this.changeSettings({ options: { [optionId]: value } }, userId, () => ({ id: idField, value: "/value" }));
+  }
+}

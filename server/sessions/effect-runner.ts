@@ -1,0 +1,130 @@
+import type { TurnCharges } from "../billing/turn-charges.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import type { AcceptedTurn } from "../storage/accepted-turn.ts";
+import type { AgentDriverOptions } from "./agent/agent-driver.ts";
+import type { SessionDriver } from "./agent/session-driver.ts";
+import type { TurnHosts } from "./agent/turn-hosts.ts";
+import type { SessionLog } from "./log/session-log.ts";
+import type { SessionLoop } from "./session-loop.ts";
+import { isUrgent } from "./state/session-machine.ts";
+import { type Effect, SYSTEM_USER } from "./state/session-state.ts";
+
+export interface EffectRunnerOptions {
+  readonly loop: SessionLoop;
+  readonly log: SessionLog;
+  readonly driver: SessionDriver;
+  readonly charges: TurnCharges;
+  readonly hosts: TurnHosts;
+  readonly warn: AgentDriverOptions["warn"];
+}
+
+/** Executes the effects of the state machine of a session. */
+export class EffectRunner {
+  readonly #loop: SessionLoop;
+  readonly #log: SessionLog;
+  readonly #driver: SessionDriver;
+  readonly #charges: TurnCharges;
+  readonly #hosts: TurnHosts;
+  readonly #warn: AgentDriverOptions["warn"];
+  #effects: Promise<void> = Promise.resolve();
+
+  constructor(options: EffectRunnerOptions) {
+    this.#loop = options.loop;
+    this.#log = options.log;
+    this.#driver = options.driver;
+    this.#charges = options.charges;
+    this.#hosts = options.hosts;
+    this.#warn = options.warn;
+  }
+
+  /** Executes urgent effects at once, and the others in order, once the events that were appended so far are committed. */
+  run(effects: readonly Effect[]): void {
+    const seq = this.#log.lastSeq;
+    const later: Effect[] = [];
+    for (const effect of effects) {
+      if (effect.kind === "settle") this.#hosts.close(effect.turn.turnId);
+      if (isUrgent(effect)) this.#execute(effect);
+      else later.push(effect);
+    }
+    if (later.length > 0) {
+      this.#effects = this.#effects.then(async () => {
+        await this.#log.whenCommitted(seq);
+        for (const effect of later) this.#execute(effect);
+      });
+    }
+  }
+
+  /** Sends a turn to the agent, unless the turn was stopped while its start was being committed. */
+  #prompt(turn: AcceptedTurn): void {
+    const { active } = this.#loop.state;
+    if (active?.turn.turnId !== turn.turnId) return;
+    if (active.phase === "stopping") {
+      this.#loop.dispatch({ kind: "finished", turnId: turn.turnId, outcome: { kind: "cancelled" } });
+      this.#driver.reportUnpromptedActivity();
+    } else {
+      this.#charges.prompted(turn.turnId, turn.startedBy === "agent");
+      void this.#driver.prompt(turn);
+    }
+  }
+
+  /**
+   * Reserves credits for a turn that has none, because the agent has started it by itself or the gateway was restarted since it was accepted.
+   * Then runs it. If no credits can be reserved, the agent is not called, or stopped at once.
+   */
+  async #promptUnreserved(turn: AcceptedTurn): Promise<void> {
+    const { turnId, startedBy } = turn;
+    let refusal: GatewayError | null = null;
+    try {
+      await this.#charges.reserve(turn);
+    } catch (error) {
+      if (error instanceof GatewayError) refusal = error;
+      else this.#warn("reserving credits failed", error);
+    }
+    if (refusal === null) this.#prompt(turn);
+    else if (startedBy === "agent") {
+      this.#prompt(turn);
+      if (this.#loop.state.active?.turn.turnId === turnId) this.#loop.dispatch({ kind: "stop", userId: SYSTEM_USER });
+    } else {
+      const { code, message } = refusal;
+      this.#loop.dispatch({ kind: "finished", turnId, outcome: { kind: "failed", code, message } });
+      this.#driver.reportUnpromptedActivity();
+    }
+  }
+
+  #execute(effect: Effect): void {
+    switch (effect.kind) {
+      case "activate":
+        // The start may have been abandoned while its event was being committed.
+        if (this.#loop.state.status === "activating" && this.#loop.state.activations === effect.activation) void this.#driver.activate();
+        break;
+      case "prompt":
+        if (this.#charges.has(effect.turn.turnId)) this.#prompt(effect.turn);
+        else void this.#promptUnreserved(effect.turn);
+        break;
+      case "make_way":
+        this.#driver.finishSoon();
+        break;
+      case "steer":
+        this.#driver.steer(effect.content);
+        break;
+      case "answer":
+        this.#driver.answer(effect.requestId, effect.answer);
+        break;
+      case "cancel":
+        this.#driver.cancel(effect.turnId, effect.timeoutMs);
+        break;
+      case "deactivate":
+        this.#driver.deactivate();
+        break;
+      case "kill":
+        this.#driver.kill();
+        break;
+      case "abandon":
+        this.#driver.abandon();
+        break;
+      case "settle":
+        if (effect.isWithdrawn) this.#charges.release(effect.turn.turnId);
+        break;
+    }
+  }
+}

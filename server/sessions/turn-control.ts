@@ -1,0 +1,108 @@
+import type { TurnHost } from "../agents/runtime/turn-host.ts";
+import type { RequestAnswer } from "../agents/runtime/turn-outcome.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import { type Keep, keepNothing } from "../storage/kept-answer.ts";
+import type { TurnHosts } from "./agent/turn-hosts.ts";
+import type { SessionLog } from "./log/session-log.ts";
+import type { SessionLoop } from "./session-loop.ts";
+import { checkAnswer } from "./state/answer-check.ts";
+import { controlRejection } from "./state/turn-admission.ts";
+
+/** The commands of users to the turns of a session, and the clients that serve their files and terminals. */
+export class TurnControl {
+  readonly #loop: SessionLoop;
+  readonly #log: SessionLog;
+  readonly #hosts: TurnHosts;
+
+  constructor(loop: SessionLoop, log: SessionLog, hosts: TurnHosts) {
+    this.#loop = loop;
+    this.#log = log;
+    this.#hosts = hosts;
+  }
+
+  /**
+   * Stops the running turn.
+   *
+   * @param keep returns the answer to store with the change; null if the request has no key
+   * @throws GatewayError NO_ACTIVE_TURN
+   */
+  async stop(userId: string, keep: Keep<string> = keepNothing): Promise<string> {
+    const turnId = this.#controllableTurn();
+    this.#loop.dispatch({ kind: "stop", userId });
+    this.#log.keepAnswer(keep(turnId));
+    await this.#log.whenPersisted();
+    return turnId;
+  }
+
+  /**
+   * Sends additional instructions to the agent during the running turn.
+   *
+   * @param keep see `stop`
+   * @throws GatewayError NO_ACTIVE_TURN
+   */
+  async steer(content: string, userId: string, keep: Keep<string> = keepNothing): Promise<string> {
+    const turnId = this.#controllableTurn();
+    this.#log.assertNotStalled();
+    this.releaseForeignHost(turnId, userId);
+    this.#loop.dispatch({ kind: "steer", content, userId });
+    this.#log.keepAnswer(keep(turnId));
+    await this.#log.whenPersisted();
+    return turnId;
+  }
+
+  /**
+   * Answers a question or permission request of the agent.
+   *
+   * @param keep see `stop`
+   * @throws GatewayError QUESTION_NOT_FOUND, INVALID_MESSAGE
+   */
+  async answer(requestId: string, answer: RequestAnswer, userId: string, keep: Keep<string> = keepNothing): Promise<void> {
+    const request = this.#loop.state.requests.get(requestId);
+    if (request === undefined)
+      throw new GatewayError(
+        "QUESTION_NOT_FOUND",
+        "No open question or permission request has this ID. It may have been answered already.",
+      );
+    checkAnswer(request, answer);
+    this.#log.assertNotStalled();
+    if (!answer.dismissed) this.releaseForeignHost(request.turnId, userId);
+    this.#loop.dispatch({ kind: "answer", requestId, answer, userId });
+    this.#log.keepAnswer(keep(requestId));
+    await this.#log.whenPersisted();
+  }
+
+  /** The user who started a running or queued turn; null if there is no such turn. */
+  ownerOf(turnId: string): string | null {
+    const { active, queue } = this.#loop.state;
+    const turn = active?.turn.turnId === turnId ? active.turn : queue.find((waiting) => waiting.turnId === turnId);
+    return turn?.userId ?? null;
+  }
+
+  /**
+   * Sets the host that serves file and terminal requests for a turn. No-op if the turn has ended.
+   *
+   * The caller must ensure that the host belongs to the user who started the turn. If another user steers the turn or answers one of
+   * its requests, the gateway serves files and terminals for the rest of the turn, so that no user can run commands on another user's
+   * machine.
+   */
+  setHost(turnId: string, host: TurnHost): void {
+    this.#hosts.set(turnId, host);
+  }
+
+  /** Removes a host from a turn. No-op if the turn has a different host. */
+  releaseHost(turnId: string, host: TurnHost): void {
+    this.#hosts.release(turnId, host);
+  }
+
+  /** Moves file and terminal access to the gateway if a user other than the owner of the turn controls it; see `setHost`. */
+  releaseForeignHost(turnId: string, userId: string): void {
+    if (this.ownerOf(turnId) !== userId) this.#hosts.release(turnId);
+  }
+
+  #controllableTurn(): string {
+    const rejection = controlRejection(this.#loop.state);
+    if (rejection !== null || this.#loop.state.active === null)
+      throw new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session.");
+    return this.#loop.state.active.turn.turnId;
+  }
+}
