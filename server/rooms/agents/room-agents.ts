@@ -46,8 +46,8 @@ export class RoomAgents implements PlacedAgents {
       return null;
     });
     this.#stopTurn = options.sessions.define("rooms.stop-turn", async (session, { jobId, userId }) => {
-      const turn = session.state.active?.turn;
-      if (turn?.clientTurnId?.startsWith(jobId)) await stopTurn(session, turn.turnId, userId);
+      const turn = [session.state.active?.turn, ...session.state.queue].find((each) => each?.clientTurnId?.startsWith(jobId));
+      if (turn !== undefined) await stopTurn(session, turn.turnId, userId);
       return null;
     });
   }
@@ -131,13 +131,17 @@ export class RoomAgents implements PlacedAgents {
   /** Stops the job of a former agent, on whichever gateway it runs, and deletes its progress. */
   async #remove(tenantId: string, key: AgentKey): Promise<void> {
     const { gateways, store } = this.#options;
-    this.#stopJobs(idOf(tenantId, key));
-    void gateways.publish(REMOVED, idOf(tenantId, key));
     let last = null as AgentProgress | null;
-    await store.change(tenantId, key, (progress) => {
-      last = progress;
-      return [deleteProgress(key)];
-    });
+    try {
+      await store.change(tenantId, key, (progress) => {
+        last = progress;
+        return [deleteProgress(key)];
+      });
+    } finally {
+      // Only now: a job that ends before it has found its turn again would erase the record of that turn.
+      this.#stopJobs(idOf(tenantId, key));
+      void gateways.publish(REMOVED, idOf(tenantId, key));
+    }
     // While the job moves to another gateway, its turn continues without it.
     if (!gateways.isCluster || !last?.turn || last.session === null) return;
     const { id: sessionId, userId } = last.session;
