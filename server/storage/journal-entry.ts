@@ -57,7 +57,9 @@ export interface StoredEntry {
   change: string | null;
 }
 
-const INSERT = `INSERT INTO journal (id, type, subject, time, actor, correlation_id, address, data, change)
+/** Gateways of other versions recognize an entry by this text, and read its parameters in this order. Add new columns at the end. */
+const INSERT_START = "INSERT INTO journal (id, type, subject, time, actor, correlation_id, address, data, change";
+const INSERT = `${INSERT_START})
   SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?`;
 const INSERT_AFTER_CHANGE = `${INSERT} WHERE changes() > 0`;
 
@@ -79,7 +81,7 @@ export function journalEntry<Data = JournalData>(
 
 /** Whether a statement records an entry. */
 export function isEntry(sql: string): boolean {
-  return sql === INSERT || sql === INSERT_AFTER_CHANGE;
+  return sql.startsWith(INSERT_START);
 }
 
 /** Returns the entries that a change records if its statements change rows. */
