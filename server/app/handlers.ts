@@ -205,7 +205,7 @@ export function createOperations(
  * sessions without the configuration store.
  */
 function dependencies(
-  { verifier, catalogue, podium }: Core,
+  { verifier, catalogue, podium, cluster, identity }: Core,
   hosts: AgentHosts,
   checkStorage: () => Promise<void>,
   { configStore }: Services,
@@ -222,7 +222,9 @@ function dependencies(
     own.push(endpoint("podium", "PODIUM_URL", () => client.isAvailable && !hosts.isUnavailable(client.url)));
   }
   const checkIssuer = verifier.check?.bind(verifier);
-  return checkIssuer === undefined ? own : [...own, { name: "token issuer", required: false, check: checkIssuer }];
+  // A gateway that joins a cluster must get no clients before it can verify their tokens.
+  const required = cluster !== null && identity?.hasStarted === false;
+  return checkIssuer === undefined ? own : [...own, { name: "token issuer", required, check: checkIssuer }];
 }
 
 /** Returns the check of a service that agents use. */

@@ -88,6 +88,11 @@ export class BuiltinIdentity implements TokenVerifier {
     return this.#options.config.publicUrl;
   }
 
+  /** See `OwnIdentity.hasStarted`. */
+  get hasStarted(): boolean {
+    return this.#process?.hasStarted ?? false;
+  }
+
   /** Starts the process. */
   start({ answers, onEnded }: IdentityStart): void {
     const { config, filesDir, databaseUrl, gateways, log } = this.#options;

@@ -32,6 +32,7 @@ export class OwnIdentity {
   readonly #process: KeptProcess;
   #url: string | null = null;
   #failure: string | null = null;
+  #hasStarted = false;
   /** Called with the outcome of `erase`. */
   #onErased: (failure: string | null) => void = () => undefined;
 
@@ -51,6 +52,11 @@ export class OwnIdentity {
   /** URL of the process; null while it is not ready. */
   get url(): string | null {
     return this.#url;
+  }
+
+  /** Whether the process has been ready at any time. */
+  get hasStarted(): boolean {
+    return this.#hasStarted;
   }
 
   /** Reason why the process cannot start; null if it can. */
@@ -107,6 +113,7 @@ export class OwnIdentity {
       for (const sessionId of message.ended) onEnded(sessionId);
       this.#url = `http://127.0.0.1:${message.port}`;
       this.#failure = null;
+      this.#hasStarted = true;
     } else if (message.type === "ended") {
       for (const sessionId of message.sessionIds) onEnded(sessionId);
     } else if (message.type === "erased") {

@@ -1,16 +1,23 @@
+import { execFile } from "node:child_process";
 import { readdir } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
+import { apiOf } from "../../tenants/testing/test-tenants.ts";
+import { CLIENT, CompanyProvider } from "../../testing/company-provider.ts";
 import { until } from "../../testing/concordance-process.ts";
 import type { GatewayProcess } from "../../testing/gateway-process.ts";
 import { type Answer, deviceOf, PASSWORD, Person } from "../../testing/identity-gateway.ts";
+import { Passkey } from "../../testing/passkey.ts";
 import { TestClient } from "../../testing/test-client.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
+const DIMINUENDO = fileURLToPath(new URL("../../../clients/cli/diminuendo.js", import.meta.url));
 const PUBLIC_URL = "http://localhost:1";
-const ENV = { NODE_ENV: "production", HOST: "127.0.0.1", TRUSTED_PROXIES: "127.0.0.1", PUBLIC_URL };
+const ENV = { NODE_ENV: "production", HOST: "127.0.0.1", TRUSTED_PROXIES: "127.0.0.1", PUBLIC_URL, SIGN_IN_PROVIDER_NETWORKS: "127.0.0.1" };
 const EMAIL = "ada@example.com";
 
 /** A browser behind a load balancer that sends each request to the next gateway. */
@@ -37,7 +44,8 @@ test("people sign in across gateways that started together, and an ended session
   const cluster = await startTestCluster();
   const start = async () => {
     const gateway = await cluster.spawn(ENV);
-    await until("people can sign in", async () => (await fetch(`${gateway.url}/auth/.well-known/jwks.json`)).ok);
+    await until("the gateway is ready", async () => (await fetch(`${gateway.url}/ready`)).ok);
+    expect((await fetch(`${gateway.url}/auth/.well-known/jwks.json`)).status).toBe(200);
     return gateway;
   };
   const [first, second] = await Promise.all([start(), start()]);
@@ -70,7 +78,8 @@ test("people sign in across gateways that started together, and an ended session
   const password = `${PASSWORD} again`;
   expect((await owner.auth("change-password", { currentPassword: PASSWORD, newPassword: password })).status).toBe(200);
   expect(await statusesOf(both, ofDevice)).toEqual([401, 401]);
-  const secret = new URL((await owner.auth("two-factor/enable", { password })).body.totpURI).searchParams.get("secret") ?? "";
+  const { totpURI, backupCodes } = (await owner.auth("two-factor/enable", { password })).body;
+  const secret = new URL(totpURI).searchParams.get("secret") ?? "";
   const codeOf = (steps: number) => new TOTP({ secret }).generate({ timestamp: Date.now() + steps * 30_000 });
   const used = codeOf(0);
   expect((await owner.auth("two-factor/verify-totp", { code: used })).status).toBe(200);
@@ -80,6 +89,41 @@ test("people sign in across gateways that started together, and an ended session
   await phone.signIn(EMAIL, password);
   expect((await phone.auth("two-factor/verify-totp", { code: codeOf(1) })).status).toBe(200);
   const ofPhone = await phone.token();
+  const borrowed = person();
+  await borrowed.signIn(EMAIL, password);
+  expect((await borrowed.auth("two-factor/verify-backup-code", { code: backupCodes[0] })).status).toBe(200);
+
+  // A passkey, whose challenge is answered at another gateway, and only once.
+  const passkey = new Passkey(PUBLIC_URL);
+  const created = passkey.create((await owner.auth("passkey/generate-register-options")).body);
+  expect((await owner.auth("passkey/verify-registration", { response: created, name: "Key" })).status).toBe(200);
+  const tablet = person();
+  const signed = passkey.get((await tablet.auth("passkey/generate-authenticate-options")).body);
+  const answers = await Promise.all(both.map(() => tablet.auth("passkey/verify-authentication", { response: signed })));
+  expect(answers.map(({ status }) => status).sort()).toEqual([200, 400]);
+  expect(await statusesOf(both, await tablet.token())).toEqual([200, 200]);
+
+  // A company's provider, which is set up, replaced and removed at one gateway.
+  const { DATABASE_URL, FILES_DIR, PEER_KEY } = cluster.env;
+  const confirm = [DIMINUENDO, "operator", "domains", "confirm", "acme.example"];
+  await promisify(execFile)(process.execPath, confirm, { env: { DATABASE_URL, FILES_DIR, PEER_KEY } });
+  const manage = async ({ url }: GatewayProcess, method: string, body?: object) =>
+    (await apiOf(url, ofPhone)(method, "sign-in-providers/acme", body)).status;
+  const signInAtCompany = async (gateway: GatewayProcess, email: string) => {
+    const provider = await CompanyProvider.start(`${PUBLIC_URL}/auth/sso/callback/main.acme`, { sub: "7", email, name: "Employee" });
+    expect(await manage(gateway, "PUT", { ...CLIENT, issuer: provider.issuer, role: "member" })).toBeLessThan(300);
+    const employee = person();
+    expect((await provider.signIn(employee, { providerId: "main.acme" })).headers.get("location")).toBe("/");
+    expect((await employee.auth("get-session")).body.user.email).toBe(email);
+    const token = await employee.token();
+    return Promise.all(both.map(({ url }) => TestClient.connect(url, token)));
+  };
+  const ofJonas = await signInAtCompany(first, "jonas@acme.example");
+  const ofMia = await signInAtCompany(second, "mia@acme.example");
+  for (const { closed } of ofJonas) expect((await closed).code).toBe(CLOSE_CODES.NOT_AUTHENTICATED);
+  expect(await manage(second, "DELETE")).toBe(204);
+  expect((await person().auth("sign-in/sso", { callbackURL: "/", providerId: "main.acme" })).status).toBe(404);
+  for (const { closed } of ofMia) expect((await closed).code).toBe(CLOSE_CODES.NOT_AUTHENTICATED);
 
   // Failures count for the account, whichever gateway sees them.
   await cluster.query("INSERT INTO identity.failure (email, failed_at) SELECT $1, $2 FROM generate_series(1, 19)", [EMAIL, Date.now()]);
@@ -89,7 +133,7 @@ test("people sign in across gateways that started together, and an ended session
 
   await until("all is recorded", async () => (await cluster.query("SELECT FROM identity.sign_in_event")).length === 0);
   const { items } = (await (await get(second, "/api/v1/audit?type=member.&limit=100", ofPhone)).json()) as AuditPage;
-  const told = items.map(({ type, data }) => `${type} ${JSON.stringify(data)}`);
+  const told = items.map(({ type, subject, data }) => `${type} ${subject} ${JSON.stringify(data)}`);
   expect(told).toEqual([...new Set(told)]);
   const types = ["signed_in", "signed_out", "sign_in_failed", "password_changed", "two_factor_enabled"].map((type) => `member.${type}`);
   expect(items.map(({ type }) => type)).toEqual(expect.arrayContaining(types));
