@@ -17,9 +17,14 @@ test("without DATABASE_URL the other variables of a cluster do not count", () =>
   expect(readConfig({ FILES_DIR: "/files", PEER_PORT: "x" }).cluster).toBeNull();
 });
 
-test("the peer port listens where the gateway does, and line ends are removed", () => {
-  const { cluster } = readConfig({ ...CLUSTER, FILES_DIR: "/files\r", PEER_URL: "http://10.0.0.7:8081/" });
+test("the peer port listens where the gateway does, and blanks and line ends are removed", () => {
+  const { cluster } = readConfig({
+    DATABASE_URL: ` ${CLUSTER.DATABASE_URL} `,
+    FILES_DIR: "/files \r",
+    PEER_URL: "http://10.0.0.7:8081/\t",
+  });
   expect(cluster).toMatchObject({
+    databaseUrl: CLUSTER.DATABASE_URL,
     filesDir: "/files",
     peerHost: "127.0.0.1",
     peerPort: 0,
@@ -30,7 +35,16 @@ test("the peer port listens where the gateway does, and line ends are removed", 
 
 test.each([
   ["DATABASE_URL", "postgresql://ada@/diminuendo?host=/run/postgresql", "mysql://ada:secret@db/diminuendo"],
+  ["DATABASE_URL", "postgres://ada:12%2Fsecret@db/diminuendo", "postgres://ada:12/secret@db/diminuendo"],
+  ["DATABASE_URL", "postgres://ada:12%23secret@db/diminuendo", "postgres://ada:12#secret@db/diminuendo"],
+  ["DATABASE_URL", "postgres://db/diminuendo?user=ada@example.com", "postgres://ada:?secret=@db/diminuendo"],
+  ["DATABASE_URL", "postgres://ada:secret%25ff@db/diminuendo", "postgres://ada:secret%ff@db/diminuendo"],
+  ["DATABASE_URL", "postgres://ada:se,c@ret@db/diminuendo", "postgres://ada:secret@db-1,db-2/diminuendo"],
+  ["DATABASE_URL", "postgres://ada:'secret'@db/diminuendo", "'postgres://ada:secret@db/diminuendo'"],
   ["FILES_DIR", "files", ""],
+  ["FILES_DIR", "/ada's files", '"/files"'],
+  ["PEER_KEY", `"${"k".repeat(32)}`, `"${"secret".repeat(6)}"`],
+  ["PEER_PORT", "1", "0"],
   ["PEER_KEY", "k".repeat(32), "k".repeat(31)],
   ["PEER_KEY", "k".repeat(32), `${"k".repeat(32)} secret`],
   ["PEER_PORT", "65535", "65536"],
@@ -39,7 +53,7 @@ test.each([
   ["TAKEOVER_TIME", "3600000", "3600001"],
   ["TAKEOVER_TIME", "6000", "6s"],
 ])("%s accepts %j and rejects %j without repeating it", (name, valid, invalid) => {
-  const env = { ...PRODUCTION, PEER_KEY: "p".repeat(32) };
+  const env = { ...PRODUCTION, PEER_KEY: "p".repeat(32), PEER_PORT: "8081", PEER_URL: "http://10.0.0.7:8081" };
   expect(problemsOf({ ...env, [name]: valid })).toEqual([]);
   const problems = problemsOf({ ...env, [name]: invalid });
   expect(problems).toEqual([expect.stringMatching(new RegExp(`^${name}: `))]);

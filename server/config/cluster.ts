@@ -16,18 +16,18 @@ export interface ClusterConfig {
   readonly takeoverMs: number;
 }
 
+const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"];
 const DEV_KEY = "dev";
 const SHORTEST_KEY = 32;
 const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
 
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
 export function readCluster(env: Env, { devMode, host }: { devMode: boolean; host: string }, problems: string[]): ClusterConfig | null {
-  const { DATABASE_URL, FILES_DIR, PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME } = env;
-  if (!DATABASE_URL) return null;
-  // The problem never repeats the URL, because it can contain a password.
-  if (!/^postgres(ql)?:\/\//i.test(DATABASE_URL) || !URL.canParse(DATABASE_URL.replace("@/", "@localhost/"))) {
-    problems.push("DATABASE_URL: must name a database of PostgreSQL, like postgres://user:password@db.example.com/diminuendo.");
-  }
+  if (!env["DATABASE_URL"]) return null;
+  const values = VARIABLES.map((name) => unquoted(env, name, problems));
+  const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
+  const mistake = mistakeIn(DATABASE_URL);
+  if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
   if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
   const peerKey = PEER_KEY || DEV_KEY;
   if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
@@ -42,12 +42,38 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
   if (PEER_URL && !(/^http:\/\/[^/?#@]+\/?$/i.test(PEER_URL) && URL.canParse(PEER_URL))) {
     problems.push("PEER_URL: must be an http URL without a path, like http://10.0.0.7:8081.");
   }
+  if (PEER_URL && peerPort === 0 && !devMode) problems.push("PEER_PORT: must be set together with PEER_URL, to the port that it leads to.");
   const takeoverMs = TAKEOVER_TIME ? wholeNumber(TAKEOVER_TIME) : TAKEOVER_MS.initial;
   if (!(takeoverMs >= TAKEOVER_MS.least && takeoverMs <= TAKEOVER_MS.most)) {
     problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
   }
   const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
-  return { databaseUrl: DATABASE_URL, filesDir: FILES_DIR ?? "", peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+  return { databaseUrl: DATABASE_URL, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+}
+
+/** Reads a variable without the blanks around it. Quotes are a problem: `docker run --env-file` and `kubectl` pass them on. */
+function unquoted(env: Env, name: string, problems: string[]): string {
+  const text = env[name]?.trim() ?? "";
+  if (!/^(["']).*\1$/.test(text)) return text;
+  problems.push(`${name}: must not be in quotes. Remove them; they have become a part of the value.`);
+  return text.slice(1, -1);
+}
+
+/** Returns the mistake in the URL of a database; null if there is none. It never repeats the URL, which can contain a password. */
+function mistakeIn(text: string): string | null {
+  const invalid = "must name a database of PostgreSQL at one host, like postgres://user:password@db.example.com/diminuendo.";
+  const unencoded = "must have / ? # % @ in user and password as %2F %3F %23 %25 %40.";
+  const [, authority, rest = ""] = /^postgres(?:ql)?:\/\/([^/?#]*)(.*)$/is.exec(text) ?? [];
+  if (authority === undefined) return invalid;
+  // A part of the password would be taken for the host or the database, and appear in the log. Only parameters may have an @.
+  if (rest.replace(/^\/[^?@]*\?\w+=[^#]*$/, "").includes("@")) return unencoded;
+  if (!URL.canParse(text.replace("@/", "@localhost/")) || /,[^@]*$/.test(authority)) return invalid;
+  try {
+    decodeURIComponent(authority);
+    return null;
+  } catch {
+    return unencoded;
+  }
 }
 
 function wholeNumber(text: string): number {
