@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { OWN_SCHEMA } from "../../storage/database-pool.ts";
+import { BY_GATEWAY, eventEntry } from "../../storage/journal-entry.ts";
 import type { Cluster } from "../cluster.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
@@ -95,13 +96,28 @@ test("a gateway applies the migration of a newer one, and goes on", async () => 
   const { cluster: older } = await cluster.start();
   await count(older);
   await older.compact();
-  const steps = { ...OWN_SCHEMA, registry: [...OWN_SCHEMA.registry, "CREATE TABLE newer AS SELECT position FROM journal_sources"] };
+  const steps = {
+    platform: [...OWN_SCHEMA.platform, "CREATE TABLE newer (id INTEGER)"],
+    registry: [...OWN_SCHEMA.registry, "CREATE TABLE newer AS SELECT position FROM journal_sources"],
+  };
   await count(older);
   await older.changes.append({ kind: "schema", steps });
   await count(older);
   for (const { storage } of [older, (await cluster.start()).cluster]) {
     expect(await storage.query(REGISTRY, "SELECT position FROM newer", [])).toEqual([{ position: 2 }]);
   }
+});
+
+test("a gateway leaves if it cannot apply a change of access, and answers no request with the rights before", async () => {
+  const cluster = await startTestCluster();
+  const { cluster: gateway, app } = await cluster.start();
+  await app.opened;
+  const reason = new Promise((resolve) => gateway.onFenced(resolve));
+  const unreadable = eventEntry(BY_GATEWAY, { type: "member.role_changed", subject: "members/bob", data: null as never });
+  const entries = [{ kind: "change", change: { database: REGISTRY, statements: [unreadable] } }];
+  await cluster.query("INSERT INTO changes (body) VALUES ($1)", [JSON.stringify(entries)]);
+  await expect(gateway.sync()).rejects.toMatchObject({ failure: "away" });
+  expect(await reason).toBe("a change of access could not be applied");
 });
 
 test("a gateway leaves if the database has lost a change that it has applied", async () => {

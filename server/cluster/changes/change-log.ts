@@ -237,6 +237,8 @@ export class ChangeLog {
       if (this.#isFollowing) fence.close("the local copies cannot be written", error);
       throw leftCluster();
     });
+    // A listener may have closed it. Requests that wait for these rows must not continue then.
+    if (fence.isClosed) throw leftCluster();
     let first = 0;
     for (const [index, row] of rows.entries()) {
       if (row.gateway === id) this.#settle(row.serial ?? 0, outcomes, first);

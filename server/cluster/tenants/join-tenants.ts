@@ -16,8 +16,13 @@ export async function joinTenants(cluster: Cluster, options: AccessFollowerOptio
   const platform = new PlatformFollower(options);
   cluster.storage.onChange((change, isOwn) => {
     const { database } = change;
-    if (database.kind === "platform") for (const entry of entriesIn(change)) platform.follow(entry, isOwn);
-    else if (database.kind === "registry" && !isOwn) for (const entry of entriesIn(change)) access.follow(database.tenantId, entry);
+    try {
+      if (database.kind === "platform") for (const entry of entriesIn(change)) platform.follow(entry, isOwn);
+      else if (database.kind === "registry" && !isOwn) for (const entry of entriesIn(change)) access.follow(database.tenantId, entry);
+    } catch (error) {
+      // Otherwise callers would keep rights here that they have lost.
+      cluster.fence.close("a change of access could not be applied", error);
+    }
   });
   return remains;
 }
