@@ -40,7 +40,7 @@ test("a session continues on another gateway with the same epoch and the same by
   expect(await sessionOf(second, id)).toBeUndefined();
 });
 
-test("requests that race with the deletion of their session cost no gateway", async () => {
+test("requests that race with the deletion of their session cost no gateway, and no credits stay reserved", async () => {
   const cluster = await startTestCluster();
   const gateway = await cluster.start();
   const client = await gateway.connect();
@@ -56,7 +56,13 @@ test("requests that race with the deletion of their session cost no gateway", as
   const { sessions, storage } = gateway.cluster;
   const sessionId = await client.createSession();
   const section = (kind: SectionKind) => ({ kind, tenantId: "dev", logId: sessionId, firstSeq: 0, texts: [JSON.stringify(BY_GATEWAY)] });
+  const registry = { kind: "registry", tenantId: "dev" } as const;
+  const reserve = `INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)
+    VALUES ('reservation', -5, ?, 'queued', 'dev', 0, 0)`;
+  await storage.transact(registry, [{ sql: reserve, params: [sessionId] }]);
+  // A gateway that is killed right after this commit does no more.
   await storage.commit([section(SECTION.deleted)]);
+  expect(await storage.query(registry, "SELECT sum(amount) AS balance FROM credit_ledger", [])).toEqual([{ balance: 0 }]);
   await sessions.release("dev", sessionId);
   await Promise.race([storage.commit([section(SECTION.turn)]), gateway.cluster.fence.closed]);
   expect(gateway.cluster.fence.isClosed).toBe(false);

@@ -1,6 +1,7 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { SECTION, type SectionDraft } from "../../../log/journal-format.ts";
 import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import { releaseSession } from "../../storage/credit-entries.ts";
 import type { Origin } from "../../storage/journal-entry.ts";
 import { type KeptAnswer, storeJournaledAnswer } from "../../storage/kept-answer.ts";
 import { deletionOf, updateTotals } from "../../storage/registry-projection.ts";
@@ -50,7 +51,9 @@ export class SessionTally {
       isNotable = true;
       if (kind === SECTION.turn) this.#queued.add((JSON.parse(text) as AcceptedTurn).turnId);
       else if (kind === SECTION.answer) answers.push(storeJournaledAnswer(JSON.parse(text) as KeptAnswer));
-      else if (kind === SECTION.deleted) deletion = deletionOf(sessionId, JSON.parse(text) as Origin);
+      // Its credits are released in the same transaction, because no gateway looks at a deleted session again.
+      else if (kind === SECTION.deleted)
+        deletion = [releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Origin)];
     }
     if (!isNotable && this.#totals.status === "running") return [];
     if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };
