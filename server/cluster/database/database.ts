@@ -33,6 +33,20 @@ const IDLE_TRANSACTION_MS = 30_000;
 /** Errors that pass: of the connection, of resources, of an operator's intervention, of a standby, and conflicts of transactions. */
 const PASSING = /^(08|53|57|58|25006|25P03|40|55P03)/;
 
+/** Time without data after which TCP probes a connection, in ms. The one for notifications would not notice a failover for hours. */
+const KEEP_ALIVE_MS = 10_000;
+
+/**
+ * Settings of each connection:
+ *
+ * - PostgreSQL overestimates small tables without statistics, and then compiles a short statement for seconds.
+ * - A statement that was given up must stop waiting for its lock. While commits wait for a standby, repeated statements would otherwise
+ *   use up the connections of the server. A server on Windows rejects this setting.
+ */
+const SETTINGS = `
+  SET jit = off;
+  DO $$ BEGIN SET client_connection_check_interval = 500; EXCEPTION WHEN invalid_parameter_value THEN NULL; END $$`;
+
 const TYPES = new pg.TypeOverrides();
 TYPES.setTypeParser(pg.types.builtins.INT8, Number);
 
@@ -159,12 +173,12 @@ export class Database {
 
   get #connection(): pg.ClientConfig {
     const { url, name } = this.#options;
-    return { connectionString: url, application_name: name, connectionTimeoutMillis: CONNECT_MS, keepAlive: true, types: TYPES };
+    const keepAlive = { keepAlive: true, keepAliveInitialDelayMillis: KEEP_ALIVE_MS };
+    return { connectionString: url, application_name: name, connectionTimeoutMillis: CONNECT_MS, ...keepAlive, types: TYPES };
   }
 
   #newPool(): pg.Pool {
-    // PostgreSQL overestimates small tables without statistics, and then compiles a short statement for seconds.
-    const onConnect = (client: pg.ClientBase) => client.query(configOf("SET jit = off", [], CONNECT_MS));
+    const onConnect = (client: pg.ClientBase) => client.query(configOf(SETTINGS, [], CONNECT_MS));
     const pool = new pg.Pool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000, onConnect });
     // The pool drops a connection that has failed, and its statement is rejected.
     pool.on("error", () => undefined);
