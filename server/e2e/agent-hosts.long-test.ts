@@ -5,7 +5,8 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
-import type { AcpAgent } from "../../generated/gateway/types.ts";
+import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
+import type { AcpAgent, DurableEvent } from "../../generated/gateway/types.ts";
 import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
 import { startedWith } from "../agents/process/testing/processes.ts";
 import { GatewayProcess } from "../testing/gateway-process.ts";
@@ -29,7 +30,7 @@ async function stage(text: string, prepare: (dataDir: string) => Promise<unknown
   const client = await TestClient.connect(gateway.url);
   const sessionId = await client.createSession("test");
   await client.join(sessionId);
-  await client.request({ type: "run_turn", sessionId, text }, "ack");
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text }, "ack");
   return {
     gateway,
     client,
@@ -41,7 +42,20 @@ async function stage(text: string, prepare: (dataDir: string) => Promise<unknown
     async rejoin() {
       const next = await TestClient.connect(gateway.url);
       await next.join(sessionId, { afterSeq: 0 });
-      return { next, events: () => next.eventsOf(sessionId) };
+      return { next };
+    },
+    /** Reads the log up to the end of the turn. Resumes if a busy machine makes it read more slowly than the agent writes. */
+    async readTurn() {
+      const events: DurableEvent[] = [];
+      for (;;) {
+        const next = await TestClient.connect(gateway.url);
+        next.send({ type: "join_session", sessionId, afterSeq: events.at(-1)?.seq ?? 0 });
+        const end = await Promise.race([next.turnEnd(turnId), next.closed]);
+        events.push(...next.eventsOf(sessionId));
+        if ("type" in end) return { events, end };
+        // Without a close frame if the client has not read up to it in time.
+        expect([CLOSE_CODES.SLOW_CONSUMER, 1006]).toContain(end.code);
+      }
     },
   };
 }
@@ -59,7 +73,7 @@ const writtenBy = (pid = 0) => Number(/^wchar: (\d+)/m.exec(readFileSync(`/proc/
 const residentMib = (pid = 0) => Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
 
 test("an agent that writes without end waits for the next gateway, and all of its text arrives", async () => {
-  const { gateway, client, hosts, agents, rejoin } = await stage(`flood ${40 * MIB}`);
+  const { gateway, client, hosts, agents, readTurn } = await stage(`flood ${40 * MIB}`);
   await client.next("text_delta");
   await gateway.kill();
   const [agent] = agents();
@@ -73,9 +87,9 @@ test("an agent that writes without end waits for the next gateway, and all of it
   expect(written).toBeLessThan(40 * MIB);
   expect(residentMib(hosts()[0])).toBeLessThan(400);
   await gateway.restart();
-  const { next, events } = await rejoin();
-  await next.next("turn_complete");
-  const lengths = events().flatMap((event) => (event.type === "text_delta" ? [event.text.length] : []));
+  const { events, end } = await readTurn();
+  expect(end.type).toBe("turn_complete");
+  const lengths = events.flatMap((event) => (event.type === "text_delta" ? [event.text.length] : []));
   expect(lengths.reduce((sum, length) => sum + length, 0)).toBe(40 * MIB);
 });
 
