@@ -44,8 +44,6 @@ const JOINED = "joined";
 /** Interval of looks for claims that an earlier attempt has not adopted, in ms. */
 const ADOPT_MS = 5000;
 const TIDY_MS = 60_000;
-/** Number of rows in the log of changes after which a snapshot is stored. */
-const SNAPSHOT_ROWS = 10_000;
 /** Time after which the unused copy of a session is removed, in ms. */
 const UNUSED_COPY_MS = 3_600_000;
 /** Interval of checks whether all gateways have applied a change, in ms. */
@@ -112,7 +110,7 @@ export class Cluster implements Gateways {
   async start(directory: SessionDirectory, gate: TenantGate): Promise<void> {
     moveSessions(this, directory, gate);
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
-    this.every(TIDY_MS, "removing old data of the cluster failed", () => this.#tidy());
+    this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
     void this.adoption.start();
   }
@@ -261,11 +259,12 @@ export class Cluster implements Gateways {
     this.database.close();
   }
 
-  async #tidy(): Promise<void> {
-    await this.logs.removeUnused(performance.now() - UNUSED_COPY_MS);
+  /** Removes old data of this gateway and of the cluster. @param now on the clock of `performance.now()` */
+  async tidy(now = performance.now()): Promise<void> {
+    await this.logs.removeUnused(now - UNUSED_COPY_MS);
     // One gateway is enough, and it does no harm if two take themselves for the first.
     if (this.membership.members[0]?.id !== this.id) return;
-    if ((await this.#snapshots.age()) >= SNAPSHOT_ROWS) await this.queue("snapshot").run("", () => this.#snapshots.store());
+    if (await this.#snapshots.isDue(now)) await this.queue("snapshot").run("", () => this.#snapshots.store());
     await this.#snapshots.trim();
     await this.adoption.removeLapsed();
     await this.database.query(FORGET_OLD);

@@ -52,6 +52,21 @@ test("transactions of all gateways run in one order, also across a snapshot, and
   expect([...gateways, later].map(({ storage }) => existsSync(storage.layout.registry("acme")))).toEqual([false, false, false]);
 });
 
+test("the changes of a quiet cluster are removed after an hour, with the name of a deleted session", async () => {
+  const cluster = await startTestCluster();
+  const { cluster: gateway, request } = await cluster.start();
+  const created = await request("POST", "/api/v1/sessions", { body: { agentType: "echo", name: "zqprivate" } });
+  await request("DELETE", created.headers.get("location") ?? "");
+  const isKeptAfter = async (minutes: number) => {
+    await gateway.sync();
+    // Tells the database how far this gateway is.
+    await gateway.membership.refresh();
+    await gateway.tidy(performance.now() + minutes * 60_000);
+    return (await cluster.query("SELECT FROM changes WHERE body LIKE '%zqprivate%'")).length > 0;
+  };
+  expect([await isKeptAfter(50), await isKeptAfter(60)]).toEqual([true, false]);
+});
+
 test.each([
   ["COMMIT", 12],
   ["ROLLBACK", 2],

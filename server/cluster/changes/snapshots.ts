@@ -7,6 +7,10 @@ import type { ChangeLog } from "./change-log.ts";
 import { type Copies, type CopiesState, databaseOf } from "./copies.ts";
 
 const PART_BYTES = 4 * 1024 * 1024;
+/** Number of rows in the log of changes after which a snapshot is stored. */
+const DUE_ROWS = 10_000;
+/** Time after which fewer rows are enough, in ms. They have what was deleted or replaced since, and the addresses of strangers. */
+const DUE_MS = 3_600_000;
 
 /** Keeps the row at the position of the slowest gateway, by which that notices a database that has lost rows. */
 const TRIM = `
@@ -50,14 +54,16 @@ export interface SnapshotsOptions {
 /** Stores the copies of this gateway in PostgreSQL, so that the changes before can be removed. */
 export class Snapshots {
   readonly #options: SnapshotsOptions;
+  #storedAt = performance.now();
 
   constructor(options: SnapshotsOptions) {
     this.#options = options;
   }
 
-  /** Returns the number of changes that this gateway has applied since the last snapshot. */
-  async age(): Promise<number> {
-    return this.#options.changes.position - (await this.#number());
+  /** Whether this gateway should store a snapshot. @param now on the clock of `performance.now()` */
+  async isDue(now: number): Promise<boolean> {
+    const rows = this.#options.changes.position - (await this.#number());
+    return rows >= (now - this.#storedAt < DUE_MS ? DUE_ROWS : 1);
   }
 
   /** Stores the databases that have changed since the last snapshot. Does nothing if another gateway has stored one meanwhile. */
@@ -77,6 +83,7 @@ export class Snapshots {
       if ((await query(sql, [number, state, before])).length === 0) return;
       for (const [tenantId, content] of files) await storeFile(query, tenantId, content);
     });
+    this.#storedAt = performance.now();
   }
 
   /** Removes the changes that the snapshot includes and all gateways have applied. Returns the number of the first that is left. */
