@@ -6,6 +6,8 @@ import { BY_GATEWAY, eventEntry } from "../../storage/journal-entry.ts";
 import type { Cluster } from "../cluster.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
+import { READ_CHANGES } from "./change-log.ts";
+import type { StoredChange } from "./entries.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
 
@@ -65,6 +67,21 @@ test("the changes of a quiet cluster are removed after an hour, with the name of
     return (await cluster.query("SELECT FROM changes WHERE body LIKE '%zqprivate%'")).length > 0;
   };
   expect([await isKeptAfter(50), await isKeptAfter(60)]).toEqual([true, false]);
+});
+
+test("large changes are read a few at a time, and a sync waits for all of them", async () => {
+  const cluster = await startTestCluster();
+  const { cluster: gateway } = await cluster.start();
+  const heard: number[] = [];
+  gateway.subscribe<string>("large", ({ length }) => heard.push(length));
+  const megabytes = 1024 * 1024;
+  const body = JSON.stringify([{ kind: "news", topic: "large", data: "x".repeat(3 * megabytes) }]);
+  const sql = "INSERT INTO changes (body) SELECT $1 FROM generate_series(1, 5) RETURNING number";
+  const [first] = await cluster.query<{ number: string }>(sql, [body]);
+  await gateway.sync();
+  expect(heard).toEqual(Array(5).fill(3 * megabytes));
+  const page = await gateway.database.query<StoredChange>(READ_CHANGES, [gateway.id, Number(first?.number) - 1]);
+  expect(page.filter((row) => row.body === body)).toHaveLength(2);
 });
 
 test.each([

@@ -28,7 +28,9 @@ export function insertChange(serial: string, body: string, condition = "true"): 
 export type Write = (query: Query, serial: number, body: string | null, isRepeated: boolean) => Promise<{ count: number }[]>;
 
 const CHANNEL = "diminuendo_changes";
+/** A page ends with the row at which it reaches either limit, so that it fits into memory and into the time limit of a statement. */
 const PAGE_ROWS = 500;
+const PAGE_BYTES = 4 * 1024 * 1024;
 /** Time for which `sync` waits for PostgreSQL, in ms. */
 const SYNC_MS = 30_000;
 /** Minimum time between two notifications of this gateway, in ms. Each locks the whole server while it commits. */
@@ -46,13 +48,17 @@ const FILL = `
 export const READ_CHANGES: Prepared = {
   name: "read changes",
   text: `
-    SELECT number, gateway, serial, body FROM gateways LEFT JOIN LATERAL (
-      SELECT number, gateway, serial, CASE WHEN number > $2 THEN body END AS body FROM changes WHERE number >= $2 ORDER BY number LIMIT ${PAGE_ROWS}
-    ) AS page ON true WHERE id = $1 AND NOT gone ORDER BY number`,
+    SELECT number, gateway, serial, body, bytes FROM gateways LEFT JOIN LATERAL (
+      SELECT *, sum(coalesce(octet_length(body), 0)) OVER (ORDER BY number) AS bytes FROM (
+        SELECT number, gateway, serial, CASE WHEN number > $2 THEN body END AS body FROM changes WHERE number >= $2 ORDER BY number LIMIT ${PAGE_ROWS}
+      ) AS next
+    ) AS page ON bytes - coalesce(octet_length(body), 0) < ${PAGE_BYTES} WHERE id = $1 AND NOT gone ORDER BY number`,
 };
 
 interface Row extends StoredChange {
   readonly serial: number | null;
+  /** Size of the bodies of its page up to this one. */
+  readonly bytes: number;
 }
 
 interface Waiter {
@@ -207,7 +213,8 @@ export class ChangeLog {
     while (this.#position < target) {
       const page = await database.persist((query) => query<Row>(READ_CHANGES, [id, this.#position]), SYNC_MS);
       const rows = this.#newRows(page);
-      if (page.length < PAGE_ROWS) target = Math.min(target, rows.at(-1)?.number ?? this.#position);
+      const isFull = page.length === PAGE_ROWS || (page.at(-1)?.bytes ?? 0) >= PAGE_BYTES;
+      if (!isFull) target = Math.min(target, rows.at(-1)?.number ?? this.#position);
       const gap = rows.findIndex(({ number }, index) => number !== this.#position + index + 1);
       const ready = gap === -1 ? rows : rows.slice(0, gap);
       if (ready.length > 0) await this.paused(() => this.#apply(ready));
