@@ -27,6 +27,8 @@ type Answer = (request: never, closed: AbortSignal) => unknown;
 const TO_HEADER = "diminuendo-peer-to";
 /** Time for which a connection is kept unused, in ms. */
 const IDLE_MS = 30_000;
+/** Number of gateways that are remembered as gone. */
+const REMEMBERED = 1000;
 
 /** Calls functions of other gateways, and answers their calls. */
 export class PeerCalls {
@@ -35,6 +37,8 @@ export class PeerCalls {
   readonly #agent = new Agent({ keepAlive: true, timeout: IDLE_MS });
   /** Running calls, with the gateway that each is waiting for. */
   readonly #running = new Map<AbortController, string>();
+  /** A caller may have learned of one just before it went. If it hangs, its port still accepts the call, and nothing would end it. */
+  #gone: readonly string[] = [];
 
   constructor(options: PeerCallsOptions) {
     this.#options = options;
@@ -48,6 +52,7 @@ export class PeerCalls {
 
   /** See `Gateways.call`. Waits until the other gateway answers or is gone. */
   async call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result> {
+    if (this.#gone.includes(peer.id)) throw new Unreachable(`The gateway ${peer.id} is gone.`);
     const gone = new AbortController();
     this.#running.set(gone, peer.id);
     let outcome: Outcome;
@@ -72,8 +77,9 @@ export class PeerCalls {
     });
   }
 
-  /** Rejects the calls that wait for a gateway. */
+  /** Rejects the calls that wait for a gateway, and later ones. */
   abort(id: string): void {
+    this.#gone = [id, ...this.#gone].slice(0, REMEMBERED);
     for (const [call, peerId] of this.#running) if (peerId === id) call.abort();
   }
 
