@@ -1,5 +1,6 @@
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
-import { createUnshared, type OpenDatabase, shareDatabase } from "./database-pool.ts";
+import { createUnshared, shareDatabase } from "./database-files.ts";
+import type { OpenDatabase } from "./open-database.ts";
 import { CONVERSATION_TYPES, createSession, EventInserter, projectEvent, saveTotals } from "./session-database.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "./session-totals.ts";
 

@@ -1,7 +1,7 @@
 import Database from "better-sqlite3";
 import { StorageError } from "../../log/storage-error.ts";
-import { OpenDatabase } from "./database-pool.ts";
 import type { Layout } from "./layout.ts";
+import { OpenDatabase } from "./open-database.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS } from "./schema.ts";
 
 /**

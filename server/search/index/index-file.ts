@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../log/storage-error.ts";
-import { OpenDatabase } from "../../storage/database-pool.ts";
+import { OpenDatabase } from "../../storage/open-database.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
 
 /** Raise it with every change of the schema, of the terms or of the documents. An index of another version is rebuilt. */
