@@ -1,7 +1,6 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { RoomError, type RoomErrorCode } from "../../rooms/src/core/room-error.ts";
-import { Elsewhere, type Gateways, Unreachable } from "../foundation/gateways.ts";
-import { isMoving } from "../sessions/owners/owner-calls.ts";
+import { Elsewhere, type Gateways, type Peer, Unreachable } from "../foundation/gateways.ts";
+import { backgroundRetries, followOwner } from "../request/follow-owner.ts";
 import type { RoomDirectory } from "./room-directory.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 
@@ -15,10 +14,6 @@ import type { TenantRooms } from "./tenant-rooms.ts";
 export type OwnerCall<Request, Result> = (tenantId: string, request: Request) => Promise<Result>;
 
 type Outcome<Result> = { readonly result: Result } | { readonly code: RoomErrorCode; readonly message: string };
-
-/** Delay before the owner is looked for again, in ms, and the number of attempts. They outlast a takeover. */
-const RETRY_MS = 250;
-const ATTEMPTS = 120;
 
 /**
  * Defines a function for work in the background, which may run on any gateway. Request and result must be JSON.
@@ -38,23 +33,15 @@ export function defineOwnerCall<Request, Result>(
       return { code: error.code, message: error.message };
     }
   };
-  const ask = ({ owner }: Elsewhere, request: unknown) => gateways.call<Outcome<Result>>(owner, `rooms.${name}`, request);
-  const call = async (request: Parameters<typeof here>[0]): Promise<Outcome<Result>> => {
-    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const found = await here(request).catch((error: unknown) => (error instanceof Elsewhere ? error : Promise.reject(error)));
-      if (!(found instanceof Elsewhere)) return found;
-      try {
-        // A gateway that is drained names any other one, which knows the owner.
-        return await ask(found, request).catch((error: unknown) =>
-          error instanceof Elsewhere ? ask(error, request) : Promise.reject(error),
-        );
-      } catch (error) {
-        if (!isMoving(error)) throw error;
-      }
-      await delay(RETRY_MS);
-    }
-    throw new Unreachable("The gateway that owns the rooms does not answer.");
-  };
+  const ask = (owner: Peer, request: unknown) => gateways.call<Outcome<Result>>(owner, `rooms.${name}`, request);
+  const call = (request: Parameters<typeof here>[0]): Promise<Outcome<Result>> =>
+    followOwner(
+      () => here(request),
+      // A gateway that is drained names any other one, which knows the owner.
+      (owner) =>
+        ask(owner, request).catch((error: unknown) => (error instanceof Elsewhere ? ask(error.owner, request) : Promise.reject(error))),
+      backgroundRetries(() => new Unreachable("The gateway that owns the rooms does not answer.")),
+    );
   gateways.serve(`rooms.${name}`, here);
   return async (tenantId, request) => {
     const outcome = await call({ tenantId, request });

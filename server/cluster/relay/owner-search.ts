@@ -1,4 +1,5 @@
-import { Elsewhere, type Gateways, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { type Gateways, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { followOwner, isMoving } from "../../request/follow-owner.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 
 /** Maximum time that a request waits for an owner that answers, in ms. */
@@ -32,33 +33,30 @@ export class OwnerSearch {
   }
 
   /**
-   * Runs a request here, or at its owner. Each attempt starts here and goes at most one gateway further, so gateways that disagree about
-   * the owner cannot pass a request in a circle.
+   * Runs a request here, or at its owner. See `followOwner`.
    *
    * @param here throws `Elsewhere` if another gateway is the owner
    * @param there throws `Elsewhere` or `Unreachable` only if the request may be repeated. `patienceMs` is the time left for a first answer
    * @throws GatewayError OWNER_UNAVAILABLE, and the other errors of `here` and `there`
    */
-  async follow<Result>(here: () => Promise<Result>, there: (owner: Peer, patienceMs: number) => Promise<Result>): Promise<Result> {
+  follow<Result>(here: () => Promise<Result>, there: (owner: Peer, patienceMs: number) => Promise<Result>): Promise<Result> {
     let deadline: number | undefined;
-    for (let pause = 0; ; pause = Math.min(Math.max(pause * 2, FIRST_PAUSE_MS), LONGEST_PAUSE_MS)) {
-      let owner: Peer;
-      try {
-        return await here();
-      } catch (error) {
-        if (!(error instanceof Elsewhere)) throw error;
-        owner = error.owner;
-      }
+    let pauseMs = 0;
+    const timeLeft = () => {
       deadline ??= performance.now() + this.#patienceMs;
-      const left = deadline - performance.now();
-      if (left <= 0) throw ownerUnavailable();
-      try {
-        return await there(owner, left);
-      } catch (error) {
-        if (!(error instanceof Elsewhere || error instanceof Unreachable)) throw error;
-      }
-      await this.#pause(owner, Math.min(pause, deadline - performance.now()));
-    }
+      return deadline - performance.now();
+    };
+    const inTime = (owner: Peer) => {
+      const left = timeLeft();
+      return left > 0 ? there(owner, left) : Promise.reject(ownerUnavailable());
+    };
+    return followOwner(here, inTime, {
+      mayRepeat: isMoving,
+      pause: async (owner) => {
+        await this.#pause(owner, Math.min(pauseMs, timeLeft()));
+        pauseMs = Math.min(Math.max(pauseMs * 2, FIRST_PAUSE_MS), LONGEST_PAUSE_MS);
+      },
+    });
   }
 
   /** Calls a listener when a gateway is gone. Returns a function that cancels this. */

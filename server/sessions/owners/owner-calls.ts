@@ -1,5 +1,5 @@
-import { setTimeout as delay } from "node:timers/promises";
-import { Elsewhere, type Gateways, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import type { Gateways, Peer } from "../../foundation/gateways.ts";
+import { backgroundRetries, followOwner } from "../../request/follow-owner.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { SessionDirectory } from "../session-directory.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
@@ -18,10 +18,6 @@ export interface SessionKey {
  */
 export type SessionOperation<Request, Result> = (request: SessionKey & Request, signal?: AbortSignal) => Promise<Result>;
 
-/** Delay before the owner is looked for again if it did not answer, in ms. */
-const RETRY_MS = 250;
-/** Number of such delays after which an operation fails. They outlast a takeover. */
-const RETRIES = 120;
 const NEVER = new AbortController().signal;
 
 /** Runs the work that the gateway does in the background on the gateway that owns its session. */
@@ -71,31 +67,14 @@ export class OwnerCalls {
   }
 
   /** Calls one of two functions, depending on where a session is, and follows the session if it moves. Throws like a `SessionOperation`. */
-  async reach<Result>(
+  reach<Result>(
     { tenantId, sessionId }: SessionKey,
     signal: AbortSignal,
     here: (session: SessionRuntime) => Promise<Result>,
     there: (owner: Peer) => Promise<Result>,
   ): Promise<Result> {
-    for (let retries = 0; retries < RETRIES; retries++) {
-      const found = await this.#directory.find(tenantId, sessionId).catch((error: unknown) => {
-        if (error instanceof Elsewhere) return error;
-        throw error;
-      });
-      if (!(found instanceof Elsewhere)) return here(found);
-      try {
-        return await there(found.owner);
-      } catch (error) {
-        signal.throwIfAborted();
-        if (!isMoving(error)) throw error;
-      }
-      await delay(RETRY_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
-    }
-    throw new GatewayError("OWNER_UNAVAILABLE", "The gateway that has the session does not answer. Retry later.", { sessionId });
+    const exhausted = () =>
+      new GatewayError("OWNER_UNAVAILABLE", "The gateway that has the session does not answer. Retry later.", { sessionId });
+    return followOwner(async () => here(await this.#directory.find(tenantId, sessionId)), there, backgroundRetries(exhausted, signal));
   }
-}
-
-/** Whether an error of the owner means that another gateway is the owner, or will be soon. */
-export function isMoving(error: unknown): boolean {
-  return error instanceof Elsewhere || error instanceof Unreachable || (error instanceof GatewayError && error.code === "SHUTTING_DOWN");
 }
