@@ -1,5 +1,6 @@
 import { WebSocket } from "ws";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
+import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ClientConnection } from "./client-connection.ts";
 
 /** Close codes that the library uses when a frame violates RFC 6455. */
@@ -45,6 +46,17 @@ export class GatewaySocket extends WebSocket {
     super.close(stated, reason);
   }
 }
+
+/** Options of a `WebSocketServer` whose sockets carry the gateway's protocol. */
+export const SOCKET_OPTIONS = {
+  noServer: true,
+  clientTracking: false,
+  perMessageDeflate: false,
+  maxPayload: LIMITS.frameBytes,
+  // The pipeline checks UTF-8, so that invalid text fails its message and not the connection.
+  skipUTF8Validation: true,
+  WebSocket: GatewaySocket,
+};
 
 function onMessage(this: WebSocket, frame: unknown, isBinary: boolean): void {
   const socket = this as GatewaySocket;

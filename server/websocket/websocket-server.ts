@@ -21,7 +21,7 @@ import { GatewayError } from "../request/gateway-error.ts";
 import { toGatewayError } from "../request/report-error.ts";
 import type { Admission } from "./admission.ts";
 import { ClientConnection } from "./client-connection.ts";
-import { GatewaySocket, isLost, type SocketOwner } from "./gateway-socket.ts";
+import { type GatewaySocket, isLost, SOCKET_OPTIONS, type SocketOwner } from "./gateway-socket.ts";
 import type { Heartbeat } from "./heartbeat.ts";
 import { MessageQueue } from "./message-queue.ts";
 import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
@@ -45,13 +45,7 @@ export class GatewayWebSocketServer implements SocketOwner {
   readonly #options: WebSocketServerOptions;
   readonly #connections = new Set<ClientConnection>();
   readonly #upgrades = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    perMessageDeflate: false,
-    maxPayload: LIMITS.frameBytes,
-    // The pipeline checks UTF-8, so that invalid text fails its message and not the connection.
-    skipUTF8Validation: true,
-    WebSocket: GatewaySocket,
+    ...SOCKET_OPTIONS,
     handleProtocols: (offered) => negotiate(offered).subprotocol ?? false,
   });
   readonly #queues = new WeakMap<ClientConnection, MessageQueue>();

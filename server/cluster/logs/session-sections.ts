@@ -27,14 +27,25 @@ export function* sessionSections(database: OpenDatabase, tenantId: string, logId
   // The events give these their state.
   for (const turn of turns) if (turn.state !== "queued") yield ofTurn(turn);
   for (let afterSeq = 0; ; ) {
-    const { frames, count, lastSeq } = readEvents(database, { afterSeq, untilSeq: ALL, maxBytes: SECTION_BYTES, maxCount: ALL });
-    if (count === 0) break;
-    const payload = Buffer.from(frames.buffer, frames.byteOffset, frames.length);
-    yield { kind: SECTION.events, tenantId, logId, number: ++number, firstSeq: afterSeq + 1, payload };
-    afterSeq = lastSeq;
+    const run = eventsAfter(database, afterSeq);
+    if (run === null) break;
+    yield { ...run.section, tenantId, logId, number: ++number };
+    afterSeq = run.lastSeq;
   }
   // These have the text and the position that the events have led to.
   for (const turn of turns) if (turn.state === "queued") yield ofTurn(turn);
+}
+
+/** Returns the next section of the events of a session, and the last event in it; null if there are no further events. */
+export function eventsAfter(
+  database: OpenDatabase,
+  afterSeq: number,
+  untilSeq = ALL,
+): { section: Pick<NumberedSection, "kind" | "firstSeq" | "payload">; lastSeq: number } | null {
+  const { frames, count, lastSeq } = readEvents(database, { afterSeq, untilSeq, maxBytes: SECTION_BYTES, maxCount: ALL });
+  if (count === 0) return null;
+  const payload = Buffer.from(frames.buffer, frames.byteOffset, frames.length);
+  return { section: { kind: SECTION.events, firstSeq: afterSeq + 1, payload }, lastSeq };
 }
 
 /** A turn that has ended has no body. */

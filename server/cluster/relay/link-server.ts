@@ -10,7 +10,7 @@ import { SerialQueue } from "../../foundation/serial-queue.ts";
 import { MessagePipeline, type MessagePipelineOptions } from "../../pipeline/message-pipeline.ts";
 import type { Admission } from "../../websocket/admission.ts";
 import type { ClientConnection } from "../../websocket/client-connection.ts";
-import { GatewaySocket, isLost } from "../../websocket/gateway-socket.ts";
+import { type GatewaySocket, isLost, SOCKET_OPTIONS } from "../../websocket/gateway-socket.ts";
 import type { Heartbeat } from "../../websocket/heartbeat.ts";
 import type { LinkQuery, SignalToOwner } from "./link-protocol.ts";
 import type { PeerAccess } from "./peer-access.ts";
@@ -34,14 +34,7 @@ export class LinkServer {
   readonly #options: LinkServerOptions;
   readonly #pipeline: MessagePipeline<ClientConnection>;
   readonly #connections = new Set<RelayedConnection>();
-  readonly #upgrades = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    perMessageDeflate: false,
-    maxPayload: LIMITS.frameBytes,
-    skipUTF8Validation: true,
-    WebSocket: GatewaySocket,
-  });
+  readonly #upgrades = new WebSocketServer(SOCKET_OPTIONS);
   readonly #whenEmpty: (() => void)[] = [];
 
   constructor(options: LinkServerOptions) {

@@ -1,18 +1,16 @@
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { SECTION } from "../../../log/journal-format.ts";
 import { readDatabase } from "../../search/index/index-file.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { Layout } from "../../storage/layout.ts";
-import { readEvents } from "../../storage/read-events.ts";
 import { removeTree } from "../../storage/remove-tree.ts";
 import { removeAtOnce, type SessionStore } from "../../transfer/session-store.ts";
 import { nullIfMissing } from "../../workspace/workspace-path.ts";
 import type { NumberedSection } from "../logs/log-table.ts";
+import { eventsAfter } from "../logs/session-sections.ts";
 import type { SharedLogs } from "../logs/shared-logs.ts";
 
-/** Size of a section, and of the sections that one statement stores, in bytes. Reading them blocks the event loop for about a millisecond. */
-const SECTION_BYTES = 256 * 1024;
+/** Size of the sections that one statement stores, in bytes. Reading them blocks the event loop for about a millisecond. */
 const WRITE_BYTES = 1024 * 1024;
 /** File with the tenant of a session that is not registered yet. */
 const MARK = "importing";
@@ -61,13 +59,12 @@ export class SharedSessionStore implements SessionStore {
   }
 }
 
+/** Opens the database for each section, because the caller waits between them. */
 function* sectionsOf(tenantId: string, { id, lastSeq }: SessionRecord, staging: Layout): Generator<NumberedSection> {
   for (let [afterSeq, number] = [0, 1]; afterSeq < lastSeq; number++) {
-    const range = { afterSeq, untilSeq: lastSeq, maxBytes: SECTION_BYTES, maxCount: lastSeq };
-    const run = readDatabase(staging.sessionDatabase(id), (database) => readEvents(database, range));
-    if (run === null || run.count === 0) throw new Error(`The imported session ${id} lacks its events after ${afterSeq}.`);
-    const { buffer, byteOffset, length } = run.frames;
-    yield { kind: SECTION.events, tenantId, logId: id, number, firstSeq: afterSeq + 1, payload: Buffer.from(buffer, byteOffset, length) };
+    const run = readDatabase(staging.sessionDatabase(id), (database) => eventsAfter(database, afterSeq, lastSeq));
+    if (run === null) throw new Error(`The imported session ${id} lacks its events after ${afterSeq}.`);
+    yield { ...run.section, tenantId, logId: id, number };
     afterSeq = run.lastSeq;
   }
 }
