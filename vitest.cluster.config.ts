@@ -1,17 +1,24 @@
 import { defineConfig } from "vitest/config";
+import { IN_SHARED_PROCESS, PATIENT } from "./scripts/test/shared-options.ts";
+import { slowestFirst } from "./scripts/test/slowest-first.ts";
+
+const SLOWEST = [
+  "server/cluster/faults.cluster-test.ts",
+  "server/cluster/guard/one-agent.cluster-test.ts",
+  "server/cluster/relay/messages.cluster-test.ts",
+];
 
 // Tests of several gateways. They start PostgreSQL, which has to be installed: see docs/contributing.md.
 export default defineConfig({
   test: {
     include: ["{server,identity,scripts,clients,conformance,compatibility}/**/*.cluster-test.ts"],
     globalSetup: "server/cluster/testing/start-postgres.ts",
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-    expect: { poll: { timeout: 100_000 } },
-    retry: process.env["CI"] ? 1 : 0,
-    pool: "forks",
-    maxWorkers: 2,
+    ...PATIENT,
     // Each module is loaded once, so no test may change its process.
-    isolate: false,
+    ...IN_SHARED_PROCESS,
+    pool: "forks",
+    // More than two cores can run, because the tests often wait for beats and takeovers.
+    maxWorkers: 3,
+    sequence: { sequencer: slowestFirst(SLOWEST) },
   },
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { glob } from "node:fs/promises";
 import { defaultExclude, defineConfig } from "vitest/config";
-import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { IN_SHARED_PROCESS } from "./scripts/test/shared-options.ts";
+import { IN_SHARED_PROCESS, PATIENT } from "./scripts/test/shared-options.ts";
+import { slowestFirst } from "./scripts/test/slowest-first.ts";
 
 const FOLDERS = "{server,identity,concordance,spec,scripts,clients,conformance,compatibility,log,rooms,text-files}";
 const QUICK = `${FOLDERS}/**/*.test.ts`;
@@ -21,7 +21,6 @@ for await (const path of glob(QUICK, { exclude: ["**/node_modules/**"] })) {
   if (NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8"))) isolated.push(path);
 }
 
-/** The slowest files, which begin first, so that none of them runs alone at the end. Later runs know how long each file takes. */
 const SLOWEST = [
   "concordance/e2e/membership.long-test.ts",
   "concordance/e2e/durability.long-test.ts",
@@ -30,27 +29,13 @@ const SLOWEST = [
 
 const LONG_TIMEOUTS = { testTimeout: 600_000, hookTimeout: 600_000 };
 
-class SlowestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isSlow = ({ moduleId }: TestSpecification) => SLOWEST.some((path) => moduleId.endsWith(path));
-    const sorted = await super.sort(files);
-    return [...sorted.filter(isSlow), ...sorted.filter((file) => !isSlow(file))];
-  }
-}
-
 export default defineConfig({
   test: {
-    // What takes so long hangs. Many tests start processes, and a machine may be slow.
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-    // `expect.poll` waits for an event, not for a time.
-    expect: { poll: { timeout: 100_000 } },
-    // What fails by the load of a shared machine alone passes the second time. The report marks it.
-    retry: process.env["CI"] ? 1 : 0,
+    ...PATIENT,
     // Tests start processes, listen on sockets and share two cores.
     pool: "forks",
     maxWorkers: 2,
-    sequence: { sequencer: SlowestFirst },
+    sequence: { sequencer: slowestFirst(SLOWEST) },
     projects: [
       { extends: true, test: { name: "quick", include: [QUICK], exclude: [...exclude, ...isolated], ...IN_SHARED_PROCESS } },
       { extends: true, test: { name: "isolated", include: isolated, exclude } },

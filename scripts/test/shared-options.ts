@@ -14,3 +14,14 @@ export const IN_SHARED_PROCESS = {
   env: { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "node-compile-cache") },
   execArgv: ["--min-semi-space-size=16"],
 };
+
+/** Time limits and retries for a machine that may be slow. */
+export const PATIENT = {
+  // What takes so long hangs. Many tests start processes, and a machine may be slow.
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+  // `expect.poll` waits for an event, not for a time.
+  expect: { poll: { timeout: 100_000 } },
+  // What fails by the load of a shared machine alone passes the second time. The report marks it.
+  retry: process.env["CI"] ? 1 : 0,
+};
