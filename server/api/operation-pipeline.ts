@@ -70,11 +70,12 @@ export interface OperationPipelineOptions {
    *
    * @param operation name of the endpoint, which decides on the limits
    */
-  receiveFiles: (
-    form: AsyncIterable<Uint8Array>,
-    contentType: string | undefined,
-    operation: string,
-  ) => Promise<{ files: readonly ReceivedFile[]; discard: () => Promise<void> }>;
+  receiveFiles: (form: AsyncIterable<Uint8Array>, contentType: string | undefined, operation: string) => Promise<ReceivedForm>;
+}
+
+interface ReceivedForm {
+  readonly files: readonly ReceivedFile[];
+  discard(): Promise<void>;
 }
 
 /** Beginning of the path in the details of an error, by location of the parameter. */
@@ -155,10 +156,12 @@ export class OperationPipeline {
           }),
       log,
     });
-    const form = row.takesFiles ? await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation) : null;
-    if (form !== null) input["body"] = form.files;
-    if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
+    let form: ReceivedForm | null = null;
+    if (session !== null) session.runningRequests++;
     try {
+      if (row.takesFiles) form = await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation);
+      if (form !== null) input["body"] = form.files;
+      if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
       await this.#checkNoneMatch(row, request, input, call);
       const reply = conditionalRead(request.method, request.headers, await this.#answer(row, request, input, call, idempotent));
       return { reply, replied: () => call.replied() };
@@ -167,6 +170,7 @@ export class OperationPipeline {
       call.replied();
       throw error;
     } finally {
+      if (session !== null) session.runningRequests--;
       await form?.discard();
     }
   }

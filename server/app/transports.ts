@@ -187,6 +187,7 @@ export async function createTransports(
       relay?.evict(sessionId);
       acpRelay?.links.closeSession(sessionId);
       streams.closeSession(sessionId);
+      parts.owners.evict(sessionId);
     },
     async closeConnections() {
       await Promise.all([...closePublic(), streams.closeAll(), relay?.closeConnections(), acpRelay?.links.closeAll()]);

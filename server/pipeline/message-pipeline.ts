@@ -126,12 +126,14 @@ export class MessagePipeline<Connection extends MessageConnection> {
       if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
       const { address, clientId: correlationId } = connection;
       const call = new Call({ membership, connection, session, http: null, address, correlationId, log });
+      if (session !== null) session.runningRequests++;
       try {
         const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
         if (message.ref !== undefined) reply.ref = message.ref;
         const sending = connection.reply(row.serializeReply(reply as never));
         if (sending !== undefined) await sending;
       } finally {
+        if (session !== null) session.runningRequests--;
         call.replied();
       }
       return "ok";

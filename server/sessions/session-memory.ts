@@ -7,6 +7,8 @@ import type { SessionRuntime } from "./session-runtime.ts";
 const MAX_CACHED_SESSIONS = 10_000;
 /** Interval of checks whether a session that is handed over has committed everything, in ms. */
 const SETTLE_MS = 10;
+/** Longest time for which such a session waits for a moment without a running request, in ms. */
+const REQUESTS_MS = 15_000;
 
 export interface SessionMemoryOptions {
   log: Pick<EventLog, "flush">;
@@ -83,8 +85,12 @@ export class SessionMemory {
   }
 
   /** Ends the agent of a drained session in which no turn runs, and releases the session. */
-  handOver(session: SessionRuntime): Promise<void> {
+  async handOver(session: SessionRuntime): Promise<void> {
     const { tenantId, id } = session.log;
+    const until = performance.now() + REQUESTS_MS;
+    // Before further requests have to wait, because a running one may look for the session again.
+    do await delay(SETTLE_MS, undefined, { ref: false });
+    while (session.runningRequests > 0 && performance.now() < until);
     return this.change(tenantId, id, async () => {
       await session.close(session.state.closing ?? "shutdown");
       // A request that found the session earlier may still write.

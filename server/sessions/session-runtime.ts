@@ -71,6 +71,8 @@ export class SessionRuntime {
   readonly naming: SessionNaming;
   /** The settings that the agent reported last, for clients. */
   readonly lastSettings: LastSettings;
+  /** Number of requests that have found the session and may still change it. It stays in memory, and with this gateway, meanwhile. */
+  runningRequests = 0;
   readonly #options: SessionRuntimeOptions;
   readonly #driver: SessionDriver;
   readonly #projection: SessionProjection;
@@ -178,7 +180,7 @@ export class SessionRuntime {
 
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
-    return this.#loop.state.queue.length === 0 && this.isSettled;
+    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && this.isSettled;
   }
 
   /** Whether nothing runs, and everything is committed, including the queued turns. */

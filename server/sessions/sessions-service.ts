@@ -133,6 +133,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const { titleFor, activity, warn } = this.#options;
     const answer = await answered;
     if (answer === null || !session.naming.isNamedByPrompt) return;
+    session.runningRequests++;
     try {
       const written = await titleFor(tenantId, session.record.agentType, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
       const name = titleOf(written?.trim().replace(/^["'“„«]+|["'”“».]+$/g, "") ?? "");
@@ -140,6 +141,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);
     } catch (error) {
       warn(tenantId, session.record.id, "no model has named a session", error);
+    } finally {
+      session.runningRequests--;
     }
   }
 
@@ -210,7 +213,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const { session } = call;
     const removing = this.#removals.get(session) ?? this.#remove(call).finally(() => this.#removals.delete(session));
     this.#removals.set(session, removing);
-    await removing;
+    // `/acp` does not count its requests.
+    session.runningRequests++;
+    await removing.finally(() => session.runningRequests--);
     this.#options.activity.deleted(call.membership.tenantId, sessionId);
     const frame = textFrame(serializeSessionDeleted({ sessionId }));
     const { broadcaster } = this.#options;

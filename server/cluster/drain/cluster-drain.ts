@@ -10,7 +10,7 @@ import { sessionKey } from "../sessions/session-ownership.ts";
 export interface Doors {
   /** Closes the connections of clients, and rejects new ones. Those that other gateways relay stay, unless they use rooms, which move. */
   closePublicDoor(reason: string): Promise<void>;
-  /** Closes the relayed connections that watch a session. */
+  /** Ends the relayed connections and the calls of other gateways that watch a session. */
   evict(sessionId: string): void;
 }
 

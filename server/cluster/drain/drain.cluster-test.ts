@@ -51,6 +51,28 @@ test("a drained gateway finishes its turn for a client at another gateway, which
   expect(takeover).toMatchObject({ gateway: { id: old.cluster.id }, cause: "left", receivers: [{ id: other.cluster.id, count: 1 }] });
 });
 
+test("a session moves only after the request that changes it has ended", async () => {
+  const cluster = await startTestCluster();
+  const [old, other] = await Promise.all([cluster.start(AT_ONCE), cluster.start()]);
+  const client = await old.connect();
+  const [changed, resting] = [await client.createSession(), await client.createSession()];
+  const api = apiOf(other.url, "dev");
+  const { archived } = await other.cluster.database.transaction(async (query) => {
+    await query("LOCK TABLE changes IN EXCLUSIVE MODE", []);
+    const archived = api("POST", `sessions/${changed}/archive`);
+    await expect
+      .poll(() => cluster.query("SELECT FROM pg_locks WHERE NOT granted AND relation = 'changes'::regclass"), WAIT)
+      .not.toEqual([]);
+    old.app.drain.begin();
+    await expect.poll(() => old.cluster.claims.keys, WAIT).not.toContain(`session/${resting}`);
+    expect(old.cluster.claims.keys).toContain(`session/${changed}`);
+    return { archived };
+  });
+  expect((await archived).status).toBe(200);
+  await old.app.drain.done;
+  expect((await api("POST", `sessions/${changed}/turns`, { text: "Hello" })).body.code).toBe("SESSION_ARCHIVED");
+});
+
 test("the last gateway keeps its clients until another one serves", async () => {
   const cluster = await startTestCluster();
   const last = await cluster.start(AT_ONCE);

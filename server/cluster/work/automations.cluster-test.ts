@@ -75,6 +75,26 @@ test("a drain gives a run back while its turn goes on, and a run that no gateway
   await cancelled;
 });
 
+test("a run whose turn is queued on a drained gateway follows the session before that gateway exits", async () => {
+  const agents = new ScriptedAgents();
+  const { owner, worker } = await startTwoGateways({ catalogue: agents.catalogue, config: { drainDelay: 0 } });
+  const body = { name: "Review", prompt: "Go", agentType: "scripted", session: "own" };
+  const { id } = await ask<Automation>(worker, "POST", "/automations", body);
+  const sessionId = await giveSession(owner, id);
+  await ask(owner, "POST", `/sessions/${sessionId}/turns`, { text: "First" });
+  const first = await agents.next();
+  const { id: runId } = await ask<RecordedRun>(worker, "POST", `/automations/${id}/run`);
+  await expect.poll(() => ask(worker, "GET", `/automation-runs/${runId}`), PATIENT).toHaveProperty("turnId", expect.any(String));
+  owner.app.drain.begin();
+  await expect.poll(() => owner.cluster.isDraining, PATIENT).toBe(true);
+  first.complete();
+  const queued = await agents.next();
+  queued.output.text("Fine");
+  queued.complete();
+  expect(await until(worker, "succeeded", runId)).toMatchObject({ answer: "Fine" });
+  expect(worker.cluster.claims.keys).toContain(`session/${sessionId}`);
+});
+
 test("the limit of a workflow counts what an agent spends on another gateway", async () => {
   const agents = new ScriptedAgents();
   // 1000 tokens cost a credit.

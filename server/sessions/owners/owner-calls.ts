@@ -24,6 +24,8 @@ const NEVER = new AbortController().signal;
 export class OwnerCalls {
   readonly #directory: Pick<SessionDirectory, "find">;
   readonly #gateways: Gateways;
+  /** Interrupts the operations that run for other gateways, each with its session. */
+  readonly #served = new Map<AbortController, string>();
   #isClosing = false;
 
   constructor(directory: Pick<SessionDirectory, "find">, gateways: Gateways) {
@@ -55,10 +57,24 @@ export class OwnerCalls {
     run: (session: SessionRuntime, request: SessionKey & Request, closed: AbortSignal) => Promise<Result> | Result,
   ): (owner: Peer, request: SessionKey & Request, signal: AbortSignal) => Promise<Result> {
     this.#gateways.serve<SessionKey & Request>(name, async (request, closed) => {
-      if (this.#isClosing) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
-      return run(await this.#directory.find(request.tenantId, request.sessionId), request, closed);
+      if (this.#isClosing) throw shuttingDown();
+      const session = await this.#directory.find(request.tenantId, request.sessionId);
+      const moved = new AbortController();
+      this.#served.set(moved, request.sessionId);
+      try {
+        return await run(session, request, AbortSignal.any([closed, moved.signal]));
+      } catch (error) {
+        throw moved.signal.aborted ? shuttingDown() : error;
+      } finally {
+        this.#served.delete(moved);
+      }
     });
     return (owner, request, signal) => this.#gateways.call<Result>(owner, name, request, signal);
+  }
+
+  /** Interrupts the calls that wait for a session which has moved. Their gateways ask the next owner. */
+  evict(sessionId: string): void {
+    for (const [moved, id] of this.#served) if (id === sessionId) moved.abort();
   }
 
   /** Rejects further calls of other gateways, so that none loads a session while this one shuts down. They ask the next owner. */
@@ -77,4 +93,8 @@ export class OwnerCalls {
       new GatewayError("OWNER_UNAVAILABLE", "The gateway that has the session does not answer. Retry later.", { sessionId });
     return followOwner(async () => here(await this.#directory.find(tenantId, sessionId)), there, backgroundRetries(exhausted, signal));
   }
+}
+
+function shuttingDown(): GatewayError {
+  return new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
 }
