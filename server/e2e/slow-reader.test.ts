@@ -1,6 +1,7 @@
+import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { setImmediate as nextTick } from "node:timers/promises";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { ScriptedAgents, type ScriptedTurn } from "../agents/testing/scripted-agents.ts";
@@ -29,7 +30,7 @@ function untilHeard(socket: Socket, text: string): Promise<void> {
   return new Promise((resolve) => {
     let heard = "";
     const listener = (chunk: Buffer) => {
-      heard += chunk.toString("latin1");
+      heard = heard.slice(-text.length) + chunk.toString("latin1");
       if (!heard.includes(text)) return;
       socket.off("data", listener);
       resolve();
@@ -60,22 +61,23 @@ async function start() {
 
 test("a client that does not read is closed with 4408 when its queue is full, and slows nobody", async () => {
   const { client, sessionId, deaf, turn } = await start();
+  // On a busy machine, the time that the client has to read the close frame would end before it reads again.
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
   // What the kernel takes comes on top of what the gateway queues.
   await pour(turn, LIMITS.sendBufferBytes + 16 * 1024 * 1024);
   turn.complete();
   expect((await client.next("turn_complete")).type).toBe("turn_complete");
   const seqs = client.eventsOf(sessionId).map(({ seq }) => seq);
   expect(seqs).toEqual(seqs.map((_, index) => index + 1));
-  const chunks: Buffer[] = [];
-  deaf.on("data", (chunk) => chunks.push(chunk));
-  const closed = new Promise<void>((resolve) => deaf.once("close", () => resolve()));
-  deaf.resume();
-  await closed;
-  const heard = Buffer.concat(chunks);
-  const closing = heard.subarray(heard.length - 200).toString("latin1");
   const code = Buffer.alloc(2);
   code.writeUInt16BE(CLOSE_CODES.SLOW_CONSUMER);
-  expect(closing).toContain(code.toString("latin1"));
+  const closing = untilHeard(deaf, `${code.toString("latin1")}The client reads too slowly.`);
+  deaf.resume();
+  await closing;
+  const closed = once(deaf, "close");
+  vi.advanceTimersByTime(2000);
+  await closed;
 });
 
 test("who was cut off for reading too slowly rejoins with its cursor and loses nothing", async () => {
