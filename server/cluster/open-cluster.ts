@@ -11,6 +11,7 @@ import { removeTree } from "../storage/remove-tree.ts";
 import { startStorage } from "../storage/start-storage.ts";
 import type { FaultListener } from "../storage/thread-client.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
+import { migrateCopies } from "./changes/migrate-copies.ts";
 import { loadSnapshot } from "./changes/snapshots.ts";
 import { Cluster } from "./cluster.ts";
 import { Database } from "./database/database.ts";
@@ -72,7 +73,7 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     undo.push(() => storage.changes.close());
     await storage.copies.restore(snapshot.state ?? storage.copies.state);
     await storage.changes.follow(snapshot.number);
-    if (storage.copies.lacks(OWN_SCHEMA)) await storage.changes.append({ kind: "schema", steps: OWN_SCHEMA });
+    await migrateCopies(storage, OWN_SCHEMA);
     return new Cluster({ id, config, database, fence, membership, peerServer, storage, unlock, log });
   } catch (error) {
     for (const step of undo.reverse()) await step();

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { OWN_SCHEMA } from "../storage/database-pool.ts";
 import { ADA, apiOf } from "../tenants/testing/test-tenants.ts";
+import { migrateCopies } from "./changes/migrate-copies.ts";
 import { Database } from "./database/database.ts";
 import { MIGRATIONS, migrate } from "./database/schema.ts";
 import { startTestCluster } from "./testing/test-cluster.ts";
@@ -23,7 +24,9 @@ test("a gateway follows the changes of the next version and starts again beside 
   const database = connect(cluster.databaseUrl);
   await migrate(database, { migrations: NEXT });
   const steps = { platform: [...OWN_SCHEMA.platform, NEW_COLUMN], registry: [...OWN_SCHEMA.registry, NEW_COLUMN] };
-  await running.cluster.changes.append({ kind: "schema", steps });
+  const broken = { ...steps, registry: [...steps.registry, "ALTER TABLE api_keys ADD COLUMN newer TEXT CHECK (name <> 'CI')"] };
+  await expect(migrateCopies(running.cluster.storage, broken)).rejects.toThrow("the registry of the tenant acme: CHECK constraint failed");
+  await migrateCopies(running.cluster.storage, steps);
   await running.cluster.compact();
   const restarted = await start();
   const statuses = () => Promise.all([running, restarted].map(async ({ url }) => (await apiOf(url, key)("GET", "sessions")).status));

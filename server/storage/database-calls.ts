@@ -3,7 +3,7 @@ import type { DatabasePool } from "./database-pool.ts";
 import type { WriterCalls } from "./requests.ts";
 
 /** Names of the writer's calls that do not involve the journal. */
-export type DatabaseCall = "transact" | "transactAndRead" | "useSchema" | "serialize";
+export type DatabaseCall = "transact" | "transactAndRead" | "useSchema" | "trySchema" | "serialize";
 
 export type DatabaseCalls = { [Name in DatabaseCall]: (request: WriterCalls[Name]["request"]) => WriterCalls[Name]["result"] };
 
@@ -18,6 +18,7 @@ export function databaseCalls(pool: DatabasePool): DatabaseCalls {
       pool.useSchema(steps);
       return null;
     },
+    trySchema: ({ steps }) => pool.trySchema(steps),
     serialize: ({ database }) => pool.find(database)?.serialize() ?? null,
   };
 }

@@ -49,13 +49,25 @@ export class DatabasePool {
 
   /** Uses other migrations than those of this version, and applies them to the platform and all registries. */
   useSchema(steps: SchemaSteps): void {
-    const { tenants } = this.#options.layout;
     this.#migrations = { ...MIGRATIONS, ...steps };
-    const registries = (existsSync(tenants) ? readdirSync(tenants) : []).map((tenantId) => ({ kind: "registry", tenantId }) as const);
-    for (const name of [{ kind: "platform" } as const, ...registries]) {
+    for (const name of this.#platformAndRegistries()) {
       this.release(name);
       this.find(name);
     }
+  }
+
+  /** See `WriterCalls.trySchema`. */
+  trySchema(steps: SchemaSteps): string | null {
+    for (const name of this.#platformAndRegistries()) {
+      const database = this.find(name);
+      const missing = steps[name.kind].slice(this.#migrations[name.kind].length);
+      try {
+        database?.runAndRollBack(() => database.execute(missing.join("\n;")));
+      } catch (error) {
+        return `${name.kind === "platform" ? "platform.db" : `the registry of the tenant ${name.tenantId}`}: ${(error as Error).message}`;
+      }
+    }
+    return null;
   }
 
   /**
@@ -98,6 +110,12 @@ export class DatabasePool {
   close(): void {
     for (const database of this.#open.values()) database.close();
     this.#open.clear();
+  }
+
+  #platformAndRegistries(): Extract<DatabaseName, { kind: keyof SchemaSteps }>[] {
+    const { tenants } = this.#options.layout;
+    const registries = (existsSync(tenants) ? readdirSync(tenants) : []).map((tenantId) => ({ kind: "registry", tenantId }) as const);
+    return [{ kind: "platform" }, ...registries];
   }
 
   #closeOldest(): void {

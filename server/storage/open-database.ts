@@ -35,6 +35,11 @@ export class OpenDatabase {
     return statement;
   }
 
+  /** Runs several statements. */
+  execute(sql: string): void {
+    this.#database.exec(sql);
+  }
+
   /**
    * Runs a function in a transaction, which is rolled back if the function throws. Within `runAndRollBack` it starts no transaction of
    * its own.

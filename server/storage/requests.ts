@@ -62,6 +62,8 @@ export interface WriterCalls {
   vacuum: { request: { database: DatabaseName }; result: null };
   /** In a cluster: replaces the migrations of the platform and the registries, and applies them to all of these databases. */
   useSchema: { request: { steps: SchemaSteps }; result: null };
+  /** In a cluster: applies such migrations, and rolls them back. Returns the database and the error of the first that fails, or null. */
+  trySchema: { request: { steps: SchemaSteps }; result: string | null };
   /** Returns the content of a database; null if it does not exist. */
   serialize: { request: { database: DatabaseName }; result: Uint8Array | null };
   /** In a cluster: removes the database of a session, and drops its pending events. */

@@ -10,22 +10,20 @@ import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS } from "./schema.ts";
  * @throws StorageError `outdated` if this version of the gateway has not used the data folder yet, as only the gateway creates and
  * migrates databases
  */
-export function openSharedPlatform(layout: Layout): OpenDatabase {
-  return openShared(layout, layout.platform, PLATFORM_MIGRATIONS.length);
+export function openSharedPlatform({ platform }: Layout): OpenDatabase {
+  return openShared(platform, PLATFORM_MIGRATIONS.length);
 }
 
 /** Opens the registry of a tenant. Otherwise like `openSharedPlatform`. */
 export function openSharedRegistry(layout: Layout, tenantId: string): OpenDatabase {
-  return openShared(layout, layout.registry(tenantId), REGISTRY_MIGRATIONS.length);
+  return openShared(layout.registry(tenantId), REGISTRY_MIGRATIONS.length);
 }
 
-function openShared({ hasCopies }: Layout, path: string, expected: number): OpenDatabase {
+function openShared(path: string, expected: number): OpenDatabase {
   const database = new Database(path, { fileMustExist: true });
   try {
     const version = Number(database.pragma("user_version", { simple: true }));
-    // The copies of a cluster have the migrations of its newest gateway.
-    const isUsable = hasCopies ? version >= expected : version === expected;
-    if (!isUsable) throw new StorageError("outdated", "The database has another version than this program.");
+    if (version !== expected) throw new StorageError("outdated", "The database has another version than this program.");
   } catch (error) {
     database.close();
     throw error;
