@@ -17,6 +17,7 @@ import { ClusterQueue } from "./claims/cluster-queue.ts";
 import type { Database } from "./database/database.ts";
 import type { Fence } from "./fence.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
+import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import type { Membership } from "./membership/membership.ts";
 import { FORGET_OLD } from "./membership/statements.ts";
 import { PeerCalls } from "./peers/peer-calls.ts";
@@ -109,6 +110,7 @@ export class Cluster implements Gateways {
   /** Announces this gateway, and takes over from those that are gone. Call it when it serves. */
   async start(directory: SessionDirectory, gate: TenantGate): Promise<void> {
     moveSessions(this, directory, gate);
+    askOthersWhileSilent(this);
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);

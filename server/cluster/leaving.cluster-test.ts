@@ -1,4 +1,5 @@
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { startCuttingProxy } from "./testing/cutting-proxy.ts";
 import { startTestCluster } from "./testing/test-cluster.ts";
 
 test("a gateway that leaves does not take its own mark for a takeover", async () => {
@@ -16,4 +17,22 @@ test("a gateway that leaves does not take its own mark for a takeover", async ()
   await gateway.close();
   expect(fenced).not.toHaveBeenCalled();
   expect(await database.query("SELECT gone FROM gateways")).toEqual([{ gone: true }]);
+});
+
+test("a gateway that has lost the database finds out from another one that it is gone", async () => {
+  const database = await startTestCluster();
+  const proxy = await startCuttingProxy(database.databaseUrl);
+  onTestFinished(() => proxy.close());
+  await database.start();
+  const gateway = await database.start({ env: { DATABASE_URL: proxy.url } });
+  await gateway.app.opened;
+  const { cluster } = gateway;
+  const asked = vi.spyOn(cluster, "callWithin");
+  proxy.cut();
+  // As if TAKEOVER_TIME had passed.
+  vi.spyOn(cluster.membership, "confirmedAt", "get").mockReturnValue(Number.NEGATIVE_INFINITY);
+  await expect.poll(() => asked.mock.settledResults).toContainEqual({ type: "fulfilled", value: false });
+  expect(cluster.hasLeft).toBe(false);
+  await database.declareGone(gateway);
+  await cluster.fence.closed;
 });
