@@ -40,7 +40,9 @@ export class SharedStorage extends Storage {
       dropTenant: (tenantId) => this.#dropTenant(tenantId),
     };
     this.copies = new Copies(id, this.local, log);
-    this.changes = new ChangeLog({ id, database, fence, apply: (entries) => this.copies.apply(entries) });
+    const onRejected = (error: Error) =>
+      log.error({ error }, "a registry has rejected the status, journal entries and charges of a commit");
+    this.changes = new ChangeLog({ id, database, fence, apply: (entries) => this.copies.apply(entries), onRejected });
     this.logs = new SharedLogs({ id, database, fence, changes: this.changes, copies: this.copies, local: this.local, log });
   }
 

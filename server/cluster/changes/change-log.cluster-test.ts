@@ -106,6 +106,19 @@ test.each([
   expect(await counting).toEqual([[{ position: expected }]]);
 });
 
+test("the log of a gateway reports it if the registry rejects its part of a commit of events", async () => {
+  const lines: string[] = [];
+  const gateway = await (await startTestCluster()).start({ logLevel: "error", logTo: (line) => lines.push(line) });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession();
+  await client.join(sessionId);
+  const sql = "CREATE TRIGGER broken BEFORE INSERT ON usage BEGIN SELECT raise(ABORT, 'zqbroken'); END";
+  await gateway.cluster.storage.transact({ kind: "registry", tenantId: "dev" }, [{ sql, params: [] }]);
+  await client.runTurn(sessionId, "Hello");
+  await gateway.cluster.sync();
+  expect(lines.filter((line) => line.includes("zqbroken"))).toEqual([expect.stringContaining("a registry has rejected")]);
+});
+
 test("a transaction whose answer was lost takes effect once", async () => {
   const cluster = await startTestCluster();
   const proxy = await startCuttingProxy(cluster.databaseUrl);

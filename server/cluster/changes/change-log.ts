@@ -16,6 +16,8 @@ export interface ChangeLogOptions {
   readonly fence: Fence;
   /** Applies entries in their order. Returns the outcome of each, which may be an error. Throws if the copies can no longer follow. */
   readonly apply: (entries: readonly PlacedEntry[]) => Promise<unknown[]>;
+  /** Called with the error of an entry of `appendWith`, whose outcome no caller receives. */
+  readonly onRejected: (error: Error) => void;
 }
 
 /** Inserts a row of `changes` as a part of another statement, which defines `writer` and has the gateway as `$1`. */
@@ -248,18 +250,20 @@ export class ChangeLog {
     if (fence.isClosed) throw leftCluster();
     let first = 0;
     for (const [index, row] of rows.entries()) {
-      if (row.gateway === id) this.#settle(row.serial ?? 0, outcomes, first);
-      first += entries[index]?.length ?? 0;
+      const end = first + (entries[index]?.length ?? 0);
+      if (row.gateway === id) this.#settle(row.serial ?? 0, outcomes.slice(first, end));
+      first = end;
       this.#last = { ...row, body: null };
       this.#position = row.number;
     }
   }
 
-  #settle(serial: number, outcomes: readonly unknown[], first: number): void {
-    for (const [index, { resolve, reject }] of (this.#sent.get(serial) ?? []).entries()) {
-      const outcome = outcomes[first + index];
-      if (outcome instanceof Error) reject(outcome);
-      else resolve(outcome as never);
+  #settle(serial: number, outcomes: readonly unknown[]): void {
+    const waiters = this.#sent.get(serial);
+    for (const [index, outcome] of outcomes.entries()) {
+      const waiter = waiters?.[index];
+      if (outcome instanceof Error) (waiter?.reject ?? this.#options.onRejected)(outcome);
+      else waiter?.resolve(outcome as never);
     }
     this.#sent.delete(serial);
   }
