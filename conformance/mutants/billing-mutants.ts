@@ -1,11 +1,15 @@
 import type { Mutant } from "./mutant.ts";
-import { onHttp } from "./tamper.ts";
+import { onHttp, onServerFrame } from "./tamper.ts";
 
 const JSON_TYPE = { "content-type": "application/json" };
 const ACCEPTED = { status: 202, headers: JSON_TYPE, body: { turnId: "e4a1f6b2-8c3d-4e5f-9a0b-1c2d3e4f5a6b" } };
 
 /** Servers that violate the requirements for credits and budgets. */
 export const BILLING_MUTANTS: readonly Mutant[] = [
+  onServerFrame(
+    { name: "turn-without-credits", rule: "WS-TURN-12", about: "Acknowledges a turn that the balance does not cover." },
+    (frame) => (frame["code"] === "INSUFFICIENT_CREDITS" ? { type: "ack", ref: frame["ref"] ?? null, messageType: "run_turn" } : frame),
+  ),
   onHttp({ name: "turns-beyond-the-balance", rule: "REST-BILLING-1", about: "Accepts turns that the balance does not cover." }, () => ({
     answer: ({ method }, answer) =>
       method === "POST" && answer.status === 402 && codeOf(answer.body) === "INSUFFICIENT_CREDITS" ? ACCEPTED : answer,
