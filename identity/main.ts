@@ -12,7 +12,7 @@ import { IdentityDatabase } from "./database.ts";
 import { GatewayLink } from "./gateway-link.ts";
 import { httpHandler } from "./http-handler.ts";
 import type { IdentitySettings, ToIdentity } from "./protocol.ts";
-import { RateLimits } from "./rate-limits.ts";
+import { type CountShared, RateLimits } from "./rate-limits.ts";
 import { RefreshTokens } from "./refresh-tokens.ts";
 import { readSecrets, SECRETS_FILE } from "./secrets.ts";
 import { SignInEvents } from "./sign-in-events.ts";
@@ -75,7 +75,12 @@ async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boo
   // The library has no option for the requests that it sends to the providers of companies. Nothing else in this process uses `fetch`.
   globalThis.fetch = restrictedFetch(settings.providerNetworks);
   const companies = new Companies(store, gateway, settings.providerNetworks);
-  const limits = new RateLimits(Date.now);
+  const countShared: CountShared = (counting) =>
+    gateway.ask("count", counting).catch((error: unknown) => {
+      onError(error);
+      return null;
+    });
+  const limits = new RateLimits(Date.now, store.isShared ? countShared : undefined);
   const auth = createAuth({ settings, secrets, database, refreshTokens, companies, events, limits, gateway, onProblem: log });
   const { runMigrations, compileMigrations } = await getMigrations(auth.options);
   store.beforeMigration((await auth.$context).version, await compileMigrations());

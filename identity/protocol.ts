@@ -1,3 +1,5 @@
+import type { Counting, WindowCount } from "../server/foundation/gateways.ts";
+
 /*
  * Messages between the gateway and its identity process, over the IPC channel of Node.js. The process knows who people are, the
  * gateway what they may do.
@@ -74,6 +76,8 @@ export interface Questions {
   readonly record: { readonly question: { readonly event: SignInEvent }; readonly answer: true };
   /** Tells the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
   readonly announce: { readonly question: { readonly sessionIds: readonly string[] }; readonly answer: true };
+  /** Adds to the count of a rate limit for all gateways of a cluster. The answer is null if PostgreSQL does not answer. */
+  readonly count: { readonly question: Counting; readonly answer: WindowCount | null };
   /** The tenants of a person. */
   readonly tenants: { readonly question: SignedInPerson; readonly answer: readonly TenantOfPerson[] };
   /** The sign-in providers of all companies. */

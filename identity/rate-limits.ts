@@ -1,4 +1,8 @@
 import { AsyncLocalStorage } from "node:async_hooks";
+import type { Counting, WindowCount } from "../server/foundation/gateways.ts";
+
+/** See `Gateways.count`. Never rejects. */
+export type CountShared = (counting: Counting) => Promise<WindowCount | null>;
 
 /** Requests that an address may send to an endpoint. */
 interface Rule {
@@ -43,16 +47,18 @@ interface Counted {
 
 /**
  * Counts the requests of each address by endpoint, and reports the limits in the headers of the gateway. Somebody who proves who they are
- * does not count, because many people may share an address.
+ * does not count, because many people may share an address. In a cluster, the requests to all gateways count.
  */
 export class RateLimits {
   readonly #counts = new Map<string, Count>();
   readonly #current = new AsyncLocalStorage<{ counted: Counted | null }>();
   readonly #now: () => number;
+  readonly #countShared: CountShared | undefined;
   #swept = 0;
 
   /** @param now returns Unix milliseconds */
-  constructor(now: () => number) {
+  constructor(now: () => number, countShared?: CountShared) {
+    this.#countShared = countShared;
     this.#now = now;
   }
 
@@ -64,7 +70,7 @@ export class RateLimits {
     if (counted === null) return response;
     const { key, rule, left, seconds } = counted;
     const isProof = response.ok && rule.max === CHECKS.max;
-    if (isProof) this.#giveBack(key);
+    if (isProof) await this.#giveBack(key, rule);
     const name = rule.max === OTHERS.max ? "read" : "auth";
     response.headers.set("ratelimit-policy", `"${name}";q=${rule.max};w=${rule.window}`);
     response.headers.set("ratelimit", `"${name}";r=${isProof ? left + 1 : left};t=${seconds}`);
@@ -76,18 +82,25 @@ export class RateLimits {
     const now = this.#now();
     if (now - this.#swept >= SWEEP_MS) this.#sweep(now);
     const known = this.#counts.get(key);
-    const { requests, end } = known !== undefined && known.end > now ? known : { requests: 0, end: now + rule.window * 1000 };
-    const seconds = Math.ceil((end - now) / 1000);
-    const isAllowed = requests < rule.max;
-    if (isAllowed) this.#counts.set(key, { requests: requests + 1, end });
+    const own = known !== undefined && known.end > now ? known : { requests: 0, end: now + rule.window * 1000 };
+    this.#counts.set(key, { ...own, requests: own.requests + 1 });
+    const { count, leftMs } = (await this.#addShared(key, rule, 1)) ?? { count: own.requests + 1, leftMs: own.end - now };
+    const seconds = Math.ceil(leftMs / 1000);
+    const isAllowed = count <= rule.max;
+    if (!isAllowed) await this.#giveBack(key, rule);
     const current = this.#current.getStore();
-    if (current !== undefined) current.counted = { key, rule, left: Math.max(rule.max - requests - 1, 0), seconds };
+    if (current !== undefined) current.counted = { key, rule, left: Math.max(rule.max - count, 0), seconds };
     return isAllowed ? { allowed: true, retryAfter: null } : { allowed: false, retryAfter: seconds };
   }
 
-  #giveBack(key: string): void {
+  #addShared(key: string, { window }: Rule, amount: number): ReturnType<CountShared> | undefined {
+    return this.#countShared?.({ key: `identity ${key}`, windowMs: window * 1000, amount });
+  }
+
+  async #giveBack(key: string, rule: Rule): Promise<void> {
     const known = this.#counts.get(key);
     if (known !== undefined && known.requests > 0) this.#counts.set(key, { ...known, requests: known.requests - 1 });
+    await this.#addShared(key, rule, -1);
   }
 
   #sweep(now: number): void {

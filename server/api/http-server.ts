@@ -176,7 +176,9 @@ function addRoute(app: FastifyInstance, row: RouteRow, visits: Visits, options: 
       visit.caller = await pipeline.authenticate(row, request.headers, proxies.callerOf(request.raw));
       if (visit.caller === null || reply.raw.closed) return;
       // The limits are those of a tenant.
-      const counted = row.forOperators ? null : limits.count(row.requestClass, visit.caller.membership);
+      const counting = row.forOperators ? null : limits.count(row.requestClass, visit.caller.membership);
+      const counted = counting instanceof Promise ? await counting : counting;
+      if (reply.raw.closed) return;
       if (counted !== null) reply.headers(counted.headers);
       if (counted !== null && counted.refusal !== null) throw counted.refusal;
       // A request may take longer than its token is valid, as large uploads do.

@@ -141,7 +141,7 @@ export async function createTransports(
     pipeline: relay?.requests ?? pipeline,
     acp: acpRequests,
     access,
-    limits: new RequestLimits(config, new TenantLimits(services.configStore, now), now),
+    limits: new RequestLimits(config, new TenantLimits(services.configStore, now), now, core.gateways),
     cors: new CorsPolicy(devMode ? "any" : allowedOrigins),
     proxies,
     signIn: signInWith(config, now),

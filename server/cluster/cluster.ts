@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterConfig } from "../config/cluster.ts";
-import type { Claim, Gateways, Peer } from "../foundation/gateways.ts";
+import type { Claim, Counting, Gateways, Peer, WindowCount } from "../foundation/gateways.ts";
 import { type Queue, SerialQueue } from "../foundation/serial-queue.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { TenantGate } from "../platform/tenant-gate.ts";
@@ -16,6 +16,7 @@ import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
 import type { Database } from "./database/database.ts";
 import type { Fence } from "./fence.ts";
+import { Counters } from "./limits/counters.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
 import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import type { Membership } from "./membership/membership.ts";
@@ -68,6 +69,7 @@ export class Cluster implements Gateways {
   readonly #parts: ClusterParts;
   readonly #calls: PeerCalls;
   readonly #snapshots: Snapshots;
+  readonly #counters: Counters;
   readonly #locks = new SerialQueue();
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #finishers: (() => Promise<void>)[] = [];
@@ -93,6 +95,7 @@ export class Cluster implements Gateways {
     this.sessions = new SessionOwnership(this.claims, storage);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#snapshots = new Snapshots({ database, changes, copies, local });
+    this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
     membership.neededPosition = () => changes.neededPosition;
     membership.onConfirmed(() => changes.poll());
     membership.onGone((gone) => {
@@ -165,6 +168,10 @@ export class Cluster implements Gateways {
 
   queue(name: string): Queue {
     return new ClusterQueue(name, this, this.#locks);
+  }
+
+  count(counting: Counting): Promise<WindowCount | null> {
+    return this.#counters.count(counting);
   }
 
   async isGone(id: string): Promise<boolean> {
@@ -270,6 +277,7 @@ export class Cluster implements Gateways {
     await this.#snapshots.trim();
     await this.adoption.removeLapsed();
     await this.database.query(FORGET_OLD);
+    await this.#counters.tidy();
     await this.removeIncomingOfGone();
   }
 

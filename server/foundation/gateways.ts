@@ -28,6 +28,23 @@ export interface Claim {
   readonly tenantId: string;
 }
 
+/** An addition to the count of a rate limit. */
+export interface Counting {
+  /** Names the limit and the caller. */
+  readonly key: string;
+  /** Length of the window, which begins with the first count of the key. */
+  readonly windowMs: number;
+  /** 1 by default; -1 takes a count back. */
+  readonly amount?: number;
+}
+
+/** A count in the current window. */
+export interface WindowCount {
+  readonly count: number;
+  /** Time until the window ends. */
+  readonly leftMs: number;
+}
+
 /**
  * Coordinates the gateways that serve the same data. Services use it without knowing whether there are others: for a gateway without
  * `DATABASE_URL` it is `ALONE`. All data must be JSON, and suit the version before.
@@ -57,6 +74,8 @@ export interface Gateways {
   adopt(kind: string, resume: (claim: Claim) => Promise<void>): void;
   /** Returns a queue whose functions with the same key run one after the other on all gateways. Each sees the changes of the one before. */
   queue(name: string): Queue;
+  /** Adds to a count of all gateways. Returns null if this gateway is alone or PostgreSQL does not answer: use a count of your own then. */
+  count(counting: Counting): Promise<WindowCount | null>;
 
   /** Whether a gateway has ended, or can no longer write. True for an unknown ID. */
   isGone(id: string): Promise<boolean>;
@@ -94,6 +113,7 @@ export const ALONE: Gateways = {
   release: done,
   adopt: ignore,
   queue: () => new SerialQueue(),
+  count: () => Promise.resolve(null),
   isGone: (id) => Promise.resolve(id !== ""),
   onGone: ignore,
   isDraining: false,

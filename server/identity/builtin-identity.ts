@@ -26,7 +26,7 @@ export interface BuiltinIdentityOptions {
 
 /** Dependencies that exist only after the verifier. */
 export interface IdentityStart {
-  readonly answers: Omit<Answers, "announce">;
+  readonly answers: Omit<Answers, "announce" | "count">;
   readonly onEnded: (sessionId: string) => void;
 }
 
@@ -101,8 +101,9 @@ export class BuiltinIdentity implements TokenVerifier {
       for (const sessionId of sessionIds) onEnded(sessionId);
     });
     const announce: Answers["announce"] = ({ sessionIds }) => gateways.publish(ENDED, sessionIds).then(() => true);
+    const count: Answers["count"] = (counting) => gateways.count(counting);
     const folder = identityFolder(filesDir);
-    this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce }, onEnded, log });
+    this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce, count }, onEnded, log });
   }
 
   /** Reports that sign-in providers of companies have changed. */

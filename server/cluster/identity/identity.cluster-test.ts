@@ -131,6 +131,12 @@ test("people sign in across gateways that started together, and an ended session
   expect(guesses.map(({ status }) => status).sort()).toEqual([401, 429, 429, 429]);
   expect((await person().signIn("nul\u0000@example.com")).status).toBe(400);
 
+  // So do the requests of an address.
+  const guesser = person();
+  const resets: number[] = [];
+  while (resets.length < 12) resets.push((await guesser.auth("reset-password", { token: "wrong", newPassword: password })).status);
+  expect(resets).toEqual([...Array(10).fill(400), 429, 429]);
+
   await until("all is recorded", async () => (await cluster.query("SELECT FROM identity.sign_in_event")).length === 0);
   const { items } = (await (await get(second, "/api/v1/audit?type=member.&limit=100", ofPhone)).json()) as AuditPage;
   const told = items.map(({ type, subject, data }) => `${type} ${subject} ${JSON.stringify(data)}`);
