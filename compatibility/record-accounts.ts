@@ -32,6 +32,7 @@ const identity = new OwnIdentity({
     accept: async () => null,
     membership: async () => null,
     announce: async () => true,
+    count: async () => null,
     record: async () => true,
     tenants: async () => [],
     companies: async () => ({ providers: [], unreadable: [], offered: [] }),

@@ -53,7 +53,7 @@ export async function createTenants(core: Core, parts: SessionParts, services: S
     core.identity?.companiesChanged();
   };
   const ofPeople = { access, members, roleChanges, apiKeys: apiKeys.directory, budgets: parts.budgets, onProviders };
-  lastSteps.push(await joinTenants(core.cluster, { ...ofPeople, ...tenants, layout: storage.layout, gate, lifecycle, warn }));
+  lastSteps.push(await joinTenants(core.cluster, { ...ofPeople, ...tenants, gate, lifecycle, warn }));
   return tenants;
 }
 

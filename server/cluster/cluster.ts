@@ -15,6 +15,7 @@ import { Adoption } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
 import type { Database } from "./database/database.ts";
+import { watchDisk } from "./disk/watch-disk.ts";
 import type { Fence } from "./fence.ts";
 import { Counters } from "./limits/counters.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
@@ -114,6 +115,7 @@ export class Cluster implements Gateways {
   async start(directory: SessionDirectory, gate: TenantGate): Promise<void> {
     moveSessions(this, directory, gate);
     askOthersWhileSilent(this);
+    watchDisk(this);
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);

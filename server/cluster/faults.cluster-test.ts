@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { AgentsFile } from "../../generated/gateway/types.ts";
 import { Postgres } from "../../scripts/cluster/postgres.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
+import { until } from "../testing/concordance-process.ts";
 import { limitFiles } from "../testing/file-limit.ts";
 import type { GatewayProcess } from "../testing/gateway-process.ts";
 import { seededRandom } from "../testing/seeded-random.ts";
@@ -103,7 +104,9 @@ test(
       });
       await hitOwner(async ({ gateway }) => {
         limitFiles(gateway.pid, 0);
-        expect(await gateway.ended()).toBe(EXIT_RESTART);
+        await until("the disk is full", async () => (await fetch(`${gateway.url}/ready`)).status === 503);
+        limitFiles(gateway.pid, "unlimited");
+        await progress();
       });
     }
     await progress();

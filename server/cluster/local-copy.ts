@@ -1,5 +1,6 @@
 import type { DatabaseName } from "../storage/database-pool.ts";
 import type { JournalPosition } from "../storage/journal.ts";
+import type { OpenDatabase } from "../storage/open-database.ts";
 import type { Change, JournalScope, SqlValue, WriterCalls } from "../storage/requests.ts";
 
 /** The files of this gateway, without PostgreSQL. */
@@ -12,6 +13,8 @@ export interface LocalCopy {
   commit(batch: Buffer): Promise<void>;
   applyJournal(scope: JournalScope): Promise<void>;
   query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]>;
+  /** Returns the copy of a database that replaces its file while the disk is full; undefined if the file is current. */
+  inMemory(database: DatabaseName): OpenDatabase | undefined;
   /** Closes a database in the reader thread. */
   release(database: DatabaseName): Promise<void>;
   /** Calls the listeners of `Storage.onChange`. */

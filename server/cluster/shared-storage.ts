@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { encodeBatch, type SectionDraft } from "../../log/journal-format.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { DatabaseName } from "../storage/database-pool.ts";
@@ -9,6 +10,8 @@ import { Storage } from "../storage/storage.ts";
 import { ChangeLog } from "./changes/change-log.ts";
 import { Copies } from "./changes/copies.ts";
 import type { Database } from "./database/database.ts";
+import { LocalDisk } from "./disk/local-disk.ts";
+import { MemoryCopies } from "./disk/memory-copies.ts";
 import type { Fence } from "./fence.ts";
 import type { LocalCopy } from "./local-copy.ts";
 import { SharedLogs } from "./logs/shared-logs.ts";
@@ -26,15 +29,26 @@ export class SharedStorage extends Storage {
   readonly copies: Copies;
   readonly changes: ChangeLog;
   readonly logs: SharedLogs;
+  readonly disk: LocalDisk;
+  readonly #memory: MemoryCopies;
 
   constructor(parts: StorageParts, { id, database, fence, log }: SharedStorageOptions) {
     super(parts);
-    this.local = {
+    this.#memory = new MemoryCopies({
+      layout: this.layout,
       write: (call, request) => this.write(call, request),
+      steps: () => this.copies.state.steps,
+      onFull: () => this.disk.markFull(),
+    });
+    const disk = new LocalDisk(join(this.layout.root, "probe"), this.#memory, log);
+    this.disk = disk;
+    this.local = {
+      write: (call, request) => this.#memory.write(call, request),
+      inMemory: (name) => this.#memory.find(name),
       position: () => this.position,
       commit: (batch) => this.commitEncoded(batch),
       applyJournal: (scope) => super.applyJournal(scope),
-      query: (name, sql, params) => super.query(name, sql, params),
+      query: (name, sql, params) => this.#queryCopy(name, sql, params),
       release: (name) => this.release(name),
       changed: (change, isOwn) => this.changed(change, isOwn),
       dropTenant: (tenantId) => this.#dropTenant(tenantId),
@@ -42,11 +56,18 @@ export class SharedStorage extends Storage {
     this.copies = new Copies(id, this.local, log);
     const onRejected = (error: Error) =>
       log.error({ error }, "a registry has rejected the status, journal entries and charges of a commit");
-    this.changes = new ChangeLog({ id, database, fence, apply: (entries) => this.copies.apply(entries), onRejected });
-    this.logs = new SharedLogs({ id, database, fence, changes: this.changes, copies: this.copies, local: this.local, log });
+    this.changes = new ChangeLog({
+      id,
+      database,
+      fence,
+      checkRoom: () => disk.check(),
+      apply: (entries) => this.copies.apply(entries),
+      onRejected,
+    });
+    this.logs = new SharedLogs({ id, database, fence, changes: this.changes, copies: this.copies, local: this.local, disk, log });
   }
 
-  /** Never fails: waits for as long as PostgreSQL is away, and for ever once the gateway is gone. */
+  /** Waits for as long as PostgreSQL is away, and for ever once the gateway is gone. @throws StorageError `full` */
   override async commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     const batch = encodeBatch(drafts);
     await this.logs.commit(drafts, batch);
@@ -72,7 +93,21 @@ export class SharedStorage extends Storage {
 
   override async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
     if (this.#isShared(database)) await this.changes.sync();
-    return super.query(database, sql, params);
+    return this.#queryCopy(database, sql, params);
+  }
+
+  override async check(stalled: boolean): Promise<void> {
+    await Promise.all([super.check(stalled), this.disk.check()]);
+  }
+
+  override async close(): Promise<void> {
+    await this.disk.close();
+    await super.close();
+  }
+
+  async #queryCopy<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
+    const copy = this.#memory.find(database);
+    return copy === undefined ? super.query(database, sql, params) : (copy.statement(sql).all(...params) as Row[]);
   }
 
   /** Whether the transactions of a database go through the log of changes. The others, and those of a sealed tenant, stay here. */
@@ -86,6 +121,7 @@ export class SharedStorage extends Storage {
 
   async #dropTenant(tenantId: string): Promise<void> {
     this.seal(tenantId);
+    await this.#memory.drop(tenantId);
     await this.logs.removeCopiesOf(tenantId);
     await this.releaseAll([
       { kind: "registry", tenantId },

@@ -16,6 +16,7 @@ test("a killed process comes back, also if its port is taken meanwhile, and answ
     accept: async () => null,
     membership: async () => null,
     announce: async () => true as const,
+    count: async () => null,
     record: async () => true as const,
     tenants: async () => [],
     companies: async () => ({ providers: [], unreadable: [], offered: [] }),

@@ -3,12 +3,14 @@ import type { DatabaseName, DatabasePool, OpenDatabase } from "./database-pool.t
 import { isEntry } from "./journal-entry.ts";
 import type { Change, ChangeOutcome, SqlValue, Statement } from "./requests.ts";
 
+type Databases = Pick<DatabasePool, "get" | "recorded" | "hasCopies">;
+
 /**
  * Makes changes, with one transaction for those of each database. A change that fails has no effect, and does not affect the others.
  *
  * @returns the outcome of each change, in their order
  */
-export function applyChanges(pool: DatabasePool, changes: readonly Change[]): ChangeOutcome[] {
+export function applyChanges(pool: Databases, changes: readonly Change[]): ChangeOutcome[] {
   const outcomes = new Map<Change, ChangeOutcome>();
   for (const group of Map.groupBy(changes, ({ database }) => keyOf(database)).values()) {
     const applied = applyGroup(pool, group);
@@ -23,7 +25,7 @@ function keyOf(name: DatabaseName): string {
 }
 
 /** Makes changes of one database. */
-function applyGroup(pool: DatabasePool, changes: readonly Change[]): ChangeOutcome[] {
+function applyGroup(pool: Databases, changes: readonly Change[]): ChangeOutcome[] {
   const [first] = changes;
   let database: OpenDatabase;
   try {
@@ -31,7 +33,7 @@ function applyGroup(pool: DatabasePool, changes: readonly Change[]): ChangeOutco
   } catch (error) {
     return changes.map(() => failureOf(error));
   }
-  const outcomes = applyTogether(database, changes) ?? changes.map((change) => applyAlone(database, change));
+  const outcomes = applyTogether(database, changes) ?? applyEach(database, changes, pool.hasCopies);
   for (const { database: name, statements } of changes) {
     if (name.kind === "registry" && statements.some(({ sql }) => isEntry(sql))) pool.recorded.add(name.tenantId);
   }
@@ -47,8 +49,8 @@ function applyTogether(database: OpenDatabase, changes: readonly Change[]): Chan
         try {
           return database.savepoint(() => run(database, change));
         } catch (error) {
-          // SQLite has rolled back the earlier changes, too.
-          if (!database.isInTransaction) throw error;
+          // SQLite has rolled back the earlier changes, too, or may do so with the next one.
+          if (!database.isInTransaction || toStorageError(error).failure === "full") throw error;
           return failureOf(error);
         }
       }),
@@ -56,6 +58,16 @@ function applyTogether(database: OpenDatabase, changes: readonly Change[]): Chan
   } catch {
     return undefined;
   }
+}
+
+/** @param keepsOrder whether all changes fail after one for which the disk is full, so that they can be repeated in their order */
+function applyEach(database: OpenDatabase, changes: readonly Change[], keepsOrder: boolean): ChangeOutcome[] {
+  let full: ChangeOutcome | undefined;
+  return changes.map((change) => {
+    const outcome = full ?? applyAlone(database, change);
+    if (keepsOrder && !Array.isArray(outcome) && outcome.failure === "full") full = outcome;
+    return outcome;
+  });
 }
 
 function applyAlone(database: OpenDatabase, change: Change): ChangeOutcome {

@@ -35,8 +35,19 @@ export function openInMemory(path: string): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
+/** Opens a copy of a database in memory, for reading and writing. @param content null for an empty one */
+export function openCopyInMemory(path: string, content: Uint8Array | null, migrations: readonly string[]): OpenDatabase {
+  const bytes = Buffer.from(content ?? emptyDatabase(migrations));
+  for (const offset of FORMAT_VERSIONS) bytes[offset] = WITHOUT_WAL;
+  const database = new Database(bytes);
+  database.pragma("foreign_keys = ON");
+  keepTemporaryInMemory(database);
+  addFunctions(database);
+  return new OpenDatabase(path, database);
+}
+
 /**
- * Opens the database of a session without the shared-memory file, which cannot be created while the disk is full. Blocks all other
+ * Opens a database without the shared-memory file, which cannot be created while the disk is full. Blocks all other
  * connections, so close it soon.
  */
 export function openExclusively(path: string): OpenDatabase {
@@ -79,8 +90,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
     throw error;
   }
   keepTemporaryInMemory(database);
-  const contains = (text: unknown, words: unknown) => (containsWords(String(text), String(words)) ? 1 : 0);
-  database.function(CONTAINS_WORDS, { deterministic: true }, contains);
+  addFunctions(database);
   return new OpenDatabase(path, database);
 }
 
@@ -105,6 +115,11 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations: rea
     throw error;
   }
   return new OpenDatabase(path, database, LOG_BYTES[kind]);
+}
+
+function addFunctions(database: Database.Database): void {
+  const contains = (text: unknown, words: unknown) => (containsWords(String(text), String(words)) ? 1 : 0);
+  database.function(CONTAINS_WORDS, { deterministic: true }, contains);
 }
 
 /** Allows sorting and rolling back while the disk is full. */

@@ -68,6 +68,7 @@ export class IdentityProcess {
         accept: async () => ({ tenantId: "main", role: "member" }),
         membership: async () => "member",
         announce: async () => true,
+        count: async () => null,
         record: async () => true,
         tenants: async () => [],
         companies: async () => ({ providers: [], unreadable: [], offered: [] }),

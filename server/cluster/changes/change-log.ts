@@ -14,6 +14,8 @@ export interface ChangeLogOptions {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
+  /** Rejects if this gateway has no room for a transaction. */
+  readonly checkRoom: () => Promise<void>;
   /** Applies entries in their order. Returns the outcome of each, which may be an error. Throws if the copies can no longer follow. */
   readonly apply: (entries: readonly PlacedEntry[]) => Promise<unknown[]>;
   /** Called with the error of an entry of `appendWith`, whose outcome no caller receives. */
@@ -158,6 +160,12 @@ export class ChangeLog {
   }
 
   async #send(): Promise<void> {
+    if (this.#unsent.some(isTransaction)) {
+      await this.#options.checkRoom().catch((error: unknown) => {
+        for (const { reject } of this.#unsent.filter(isTransaction)) reject(error);
+        this.#unsent = this.#unsent.filter((waiter) => !isTransaction(waiter));
+      });
+    }
     const waiters = this.#unsent;
     if (waiters.length === 0) return;
     this.#unsent = [];
@@ -267,4 +275,8 @@ export class ChangeLog {
     }
     this.#sent.delete(serial);
   }
+}
+
+function isTransaction({ entry }: Waiter): boolean {
+  return entry.kind === "change" || entry.kind === "read";
 }

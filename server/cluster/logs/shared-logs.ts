@@ -1,10 +1,12 @@
 import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../log/journal-format.ts";
+import { toStorageError } from "../../../log/storage-error.ts";
 import { SerialQueue } from "../../foundation/serial-queue.ts";
 import type { Logger } from "../../observability/logger.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
 import type { Copies } from "../changes/copies.ts";
 import type { Entry } from "../changes/entries.ts";
 import type { Database } from "../database/database.ts";
+import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
 import type { LocalCopy } from "../local-copy.ts";
 import { joinPayloads, type NumberedSection, readLog, type Tick, writeTick } from "./log-table.ts";
@@ -17,6 +19,7 @@ export interface SharedLogsOptions {
   readonly changes: ChangeLog;
   readonly copies: Pick<Copies, "subscribe">;
   readonly local: LocalCopy;
+  readonly disk: LocalDisk;
   readonly log: Logger;
 }
 
@@ -60,6 +63,7 @@ export class SharedLogs {
       const copy = this.#copies.get(logId) ?? newCopy(tenantId, isSession);
       this.#copies.set(logId, copy);
       if (copy.isOpen) return;
+      await this.#checkRegistry(tenantId);
       if (!isNew) for await (const page of this.#read(logId, copy.number)) await this.#add(copy, page);
       copy.isOpen = true;
     });
@@ -99,11 +103,15 @@ export class SharedLogs {
 
   /** Stores a commit of the event log, and adds it to the local journal. See `SharedStorage.commit`. */
   async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
-    const { changes, local, fence } = this.#options;
+    const { changes, local, disk, fence } = this.#options;
+    await disk.check().catch((error: unknown) => {
+      if (toStorageError(error).failure === "full") throw error;
+      fence.close("the local copies cannot be written", error);
+    });
     try {
       const tick = this.#tickOf(drafts, bytes, payloads);
       await changes.appendWith(this.#entriesOf(drafts), (query, ...change) => writeTick(query, tick, ...change));
-      await local.commit(bytes);
+      await disk.persist(() => local.commit(bytes));
       for (const sessionId of tick.removed) {
         Object.assign(this.#copies.get(sessionId) ?? {}, { isDeleted: true, tally: null });
         // Moves its files to the trash before its claim is released.
@@ -180,8 +188,15 @@ export class SharedLogs {
   }
 
   async #add(copy: Copy, page: readonly NumberedSection[]): Promise<void> {
+    await this.#checkRegistry(copy.tenantId);
     await this.#options.local.commit(encodeSections(page));
     copy.number = page.at(-1)?.number ?? copy.number;
+  }
+
+  /** The writer thread takes a session that the file of the registry lacks for deleted. @throws StorageError `full` if that is outdated */
+  async #checkRegistry(tenantId: string): Promise<void> {
+    const { local, disk } = this.#options;
+    if (local.inMemory({ kind: "registry", tenantId }) !== undefined) await disk.check();
   }
 
   #tickOf(drafts: readonly SectionDraft[], bytes: Buffer, payloads: readonly Buffer[]): Tick {

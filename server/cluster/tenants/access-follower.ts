@@ -5,11 +5,10 @@ import { grantOf, type MemberDirectory } from "../../people/members/member-direc
 import type { RoleChanges } from "../../people/members/role-changes.ts";
 import type { RoleGrant } from "../../request/role-grant.ts";
 import type { StoredEntry } from "../../storage/journal-entry.ts";
-import type { Layout } from "../../storage/layout.ts";
-import { readCopy } from "./read-copy.ts";
+import { type CopySource, readCopy } from "./read-copy.ts";
 
 export interface AccessFollowerOptions {
-  readonly layout: Layout;
+  readonly storage: CopySource;
   readonly access: Pick<OpenAccess, "end">;
   readonly members: Pick<MemberDirectory, "known">;
   readonly roleChanges: RoleChanges;
@@ -90,6 +89,6 @@ export class AccessFollower {
   }
 
   #read<Value>(tenantId: string, sql: string, id: string): Value | null {
-    return readCopy<{ value: Value | null }>(this.#options.layout, tenantId, sql, id)[0]?.value ?? null;
+    return readCopy<{ value: Value | null }>(this.#options.storage, tenantId, sql, id)[0]?.value ?? null;
   }
 }

@@ -9,7 +9,11 @@ import { TenantRemains } from "./tenant-remains.ts";
  * Keeps what this gateway has of tenants and their people up to date with the changes of other gateways. Call it before anything runs in
  * a tenant. Returns the last step of purges.
  */
-export async function joinTenants(cluster: Cluster, options: AccessFollowerOptions & PlatformFollowerOptions): Promise<PurgeStep> {
+export async function joinTenants(
+  cluster: Cluster,
+  parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "storage">,
+): Promise<PurgeStep> {
+  const options = { ...parts, storage: cluster.storage };
   const remains = new TenantRemains(cluster);
   await remains.removeSearchIndexes();
   const access = new AccessFollower(options);

@@ -2,15 +2,14 @@ import type { TenantState } from "../../../generated/gateway/types.ts";
 import type { OpenAccess } from "../../people/access/open-access.ts";
 import type { TenantGate } from "../../platform/tenant-gate.ts";
 import type { StoredEntry } from "../../storage/journal-entry.ts";
-import type { Layout } from "../../storage/layout.ts";
 import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../tenants/flag-store.ts";
 import type { FlagsOperations } from "../../tenants/flags-operations.ts";
 import type { Purges } from "../../tenants/purges.ts";
 import type { TenantLifecycle } from "../../tenants/tenant-lifecycle.ts";
-import { readCopy } from "./read-copy.ts";
+import { type CopySource, readCopy } from "./read-copy.ts";
 
 export interface PlatformFollowerOptions {
-  readonly layout: Layout;
+  readonly storage: CopySource;
   readonly gate: Pick<TenantGate, "set">;
   readonly access: Pick<OpenAccess, "endClosedTenants">;
   readonly flags: Pick<FlagsOperations, "follow">;
@@ -36,11 +35,11 @@ export class PlatformFollower {
 
   /** Create it before anything runs in a tenant. */
   constructor(options: PlatformFollowerOptions) {
-    const { layout, gate } = options;
+    const { storage, gate } = options;
     this.#options = options;
     this.#flags = this.#readFlags();
     // They may have changed since the gate was filled.
-    for (const { id, state } of readCopy<{ id: string; state: TenantState }>(layout, null, "SELECT id, state FROM tenants"))
+    for (const { id, state } of readCopy<{ id: string; state: TenantState }>(storage, null, "SELECT id, state FROM tenants"))
       gate.set(id, state);
   }
 
@@ -69,6 +68,6 @@ export class PlatformFollower {
   }
 
   #readFlags(): StoredFlags {
-    return toStoredFlags(readCopy<FlagsRow>(this.#options.layout, null, SELECT_FLAGS)[0]);
+    return toStoredFlags(readCopy<FlagsRow>(this.#options.storage, null, SELECT_FLAGS)[0]);
   }
 }
