@@ -10,14 +10,16 @@ export interface BalancerOptions {
   readonly probeMs?: number | null;
   /** Whether to connect from the loopback address of the client, so that gateways see it. Linux only. */
   readonly keepsAddress?: boolean;
+  /** Returns the gateways for a new connection, also ones that were removed; null for the usual ones. */
+  readonly targetsOf?: (client: Socket) => readonly string[] | null;
 }
 
 /** A load balancer for trials and tests. */
 export interface Balancer {
   readonly url: string;
   add(target: string): void;
-  /** Sends no further connections to a gateway. Open ones stay; resolves when they have closed. */
-  remove(target: string): Promise<void>;
+  /** Sends no further connections to a gateway. Open ones stay. */
+  remove(target: string): void;
   close(): Promise<void>;
 }
 
@@ -29,12 +31,11 @@ const ANSWER_MS = 3000;
  * Passes each TCP connection to the next gateway that is ready, and to another one if that refuses it. If none is ready, it tries the
  * others, so that clients get the error of a gateway.
  */
-export async function startBalancer({ port, targets = [], probeMs = PROBE_MS, keepsAddress = false }: BalancerOptions): Promise<Balancer> {
+export async function startBalancer(options: BalancerOptions): Promise<Balancer> {
+  const { port, targets = [], probeMs = PROBE_MS, keepsAddress = false, targetsOf } = options;
   const isReady = new Map(targets.map((target) => [target, true]));
   const probing = new Set<string>();
   const sockets = new Set<Socket>();
-  /** Target of each open connection to a gateway. */
-  const targetOf = new WeakMap<Socket, string>();
   let turn = 0;
 
   const track = (socket: Socket) => {
@@ -45,18 +46,21 @@ export async function startBalancer({ port, targets = [], probeMs = PROBE_MS, ke
   const mark = (target: string, ready: boolean) => {
     if (isReady.has(target)) isReady.set(target, ready);
   };
-  const candidates = () => {
+  const inTurn = (all: readonly string[]) => {
+    const first = turn++ % Math.max(all.length, 1);
+    return [...all.slice(first), ...all.slice(0, first)];
+  };
+  const candidates = (client: Socket) => {
+    const own = targetsOf?.(client) ?? null;
+    if (own !== null) return inTurn(own);
     const all = [...isReady.keys()];
-    const ready = all.filter((target) => isReady.get(target));
-    const first = turn++ % Math.max(ready.length, 1);
-    return [...ready.slice(first), ...ready.slice(0, first), ...all.filter((target) => !isReady.get(target))];
+    return [...inTurn(all.filter((target) => isReady.get(target))), ...all.filter((target) => !isReady.get(target))];
   };
   const pass = async (client: Socket) => {
-    for (const target of candidates()) {
+    for (const target of candidates(client)) {
       const { hostname: host, port: targetPort } = new URL(target);
       const from = keepsAddress && client.remoteAddress !== undefined ? { localAddress: client.remoteAddress } : {};
       const gateway = track(connect({ host, port: Number(targetPort), noDelay: true, allowHalfOpen: true, ...from }));
-      targetOf.set(gateway, target);
       try {
         await once(gateway, "connect");
       } catch {
@@ -85,11 +89,7 @@ export async function startBalancer({ port, targets = [], probeMs = PROBE_MS, ke
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     add: (target) => void isReady.set(target, true),
-    async remove(target) {
-      isReady.delete(target);
-      const open = [...sockets].filter((socket) => targetOf.get(socket) === target);
-      await Promise.all(open.map((socket) => new Promise((resolve) => socket.once("close", resolve))));
-    },
+    remove: (target) => void isReady.delete(target),
     async close() {
       clearInterval(probes);
       const closed = once(server.close(), "close");

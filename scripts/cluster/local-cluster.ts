@@ -104,7 +104,7 @@ export class LocalCluster {
     this.#balancer?.add(url);
     void ended.then(([code, signal]) => {
       this.#gateways.delete(number);
-      void this.#balancer?.remove(url);
+      this.#balancer?.remove(url);
       report(`Gateway ${number} ${signal === null ? `has exited with ${code}` : `was ended by ${signal}`}.`);
     });
     return gateway;
@@ -113,7 +113,7 @@ export class LocalCluster {
   /** Crashes the primary, promotes the standby, and gives it a new standby before gateways reach it. */
   async failOver(): Promise<void> {
     const [primary, standby] = this.#servers as [Postgres, Postgres];
-    void this.#databaseProxy?.remove(primary.url());
+    this.#databaseProxy?.remove(primary.url());
     await primary.stop();
     this.#servers.shift();
     await standby.promote();

@@ -36,7 +36,7 @@ if (values.help) {
       only: values.only,
       ...(replacements === undefined ? {} : { replacements }),
       onResult: (result) => print(lineOf(spec, result)),
-      onRepeat: ({ check }) => print(`↻ ${check.id} was disconnected by a replacement, and runs again`),
+      onRepeat: ({ check, what }) => print(`↻ ${check.id} has met a drain, and runs again: ${what}`),
     });
     print(results.length === 0 ? "No check matches --only." : summaryOf(spec, results));
     if (results.length === 0 || results.some(({ isFailure }) => isFailure)) process.exitCode = 1;

@@ -1,14 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { loadChecks } from "../../../conformance/checks/load-checks.ts";
-import type { Outcome } from "../../../conformance/runner/check.ts";
+import type { Check, Outcome } from "../../../conformance/runner/check.ts";
 import { applyExpectedFailures, type ExpectedFailure, type ReportedOutcome } from "../../../conformance/runner/expected-failures.ts";
 import { runChecks } from "../../../conformance/runner/run-checks.ts";
 import { selectChecks } from "../../../conformance/runner/select-checks.ts";
 import type { Spec } from "../../../conformance/spec/spec.ts";
 import { OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
 import { StartedTarget } from "../../../conformance/target/started-target.ts";
-import type { Target } from "../../../conformance/target/target.ts";
+import type { Needs, Target } from "../../../conformance/target/target.ts";
+import { toLasting } from "./lasting-clients.ts";
 
 export interface ClusterRun {
   readonly spec: Spec;
@@ -23,34 +24,39 @@ export interface ClusterRun {
 }
 
 const LAUNCHER = fileURLToPath(new URL("three-gateways.ts", import.meta.url));
-/** Number of attempts of a check that replacements disconnect. */
-const ATTEMPTS = 3;
-/** Checks that need one connection for longer than a gateway lives while they are replaced. */
-const OUTLASTING = ["gateway-v1/joined-sessions/limit", "acp-v1/http/idle"];
+/** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
+const OUTLASTING = ["acp-v1/http/idle"];
 
 /** Runs checks of the conformance suite with each connection to another of three gateways. */
 export async function runOnCluster({ spec, postgresUrl, only, replacements, onResult, onRepeat }: ClusterRun): Promise<ReportedOutcome[]> {
   const profiles = spec.profiles.filter((profile) => !profile.startsWith("concordance"));
   const lists = await Promise.all(["../../../conformance/expected-failures.json", "expected-failures.json"].map(readExpected));
   const replace = replacements === undefined ? [] : ["--replace", replacements];
-  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace]);
+  const lasting = new WeakSet<Needs>();
+  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace], lasting);
+  const asLasting = (check: Check): Check => {
+    const needs = { ...check.needs };
+    lasting.add(needs);
+    return { ...check, needs };
+  };
   const results: ReportedOutcome[] = [];
   try {
     let checks = selectChecks(await loadChecks(), profiles, only);
-    if (replacements !== undefined) checks = checks.filter(({ id }) => !OUTLASTING.includes(id));
-    for (let attempt = 1; checks.length > 0; attempt++) {
-      const disconnected: typeof checks = [];
+    if (replacements !== undefined)
+      checks = checks.map((check) => (check.waits || OUTLASTING.includes(check.id) ? asLasting(check) : check));
+    while (checks.length > 0) {
+      const disturbed: Check[] = [];
       await runChecks(spec, target, checks, (outcome) => {
         const [result] = applyExpectedFailures([outcome], lists.flat()) as [ReportedOutcome];
-        if (result.isFailure && replacements !== undefined && attempt < ATTEMPTS && wasDisconnected(outcome)) {
-          disconnected.push(outcome.check);
+        if (result.isFailure && replacements !== undefined && !lasting.has(outcome.check.needs) && hasMetDrain(outcome)) {
+          disturbed.push(asLasting(outcome.check));
           onRepeat?.(outcome);
         } else {
           results.push(result);
           onResult?.(result);
         }
       });
-      checks = disconnected;
+      checks = disturbed;
     }
   } finally {
     await target.end();
@@ -58,13 +64,16 @@ export async function runOnCluster({ spec, postgresUrl, only, replacements, onRe
   return results;
 }
 
-/** Returns a target whose configuration is in PostgreSQL, except for the checks that stop Concordance. */
-async function startTarget(gateway: readonly string[]): Promise<Target> {
+/** Returns a target whose configuration is in PostgreSQL, except for the checks that stop Concordance. @param lasting needs of lasting clients */
+async function startTarget(gateway: readonly string[], lasting: WeakSet<Needs>): Promise<Target> {
   const usual = await StartedTarget.start({ gateway, concordance: null });
   const withConcordance = await StartedTarget.start({ gateway, concordance: OWN_CONCORDANCE });
   return {
     parallel: usual.parallel,
-    servers: (needs) => (needs.nodes === undefined ? usual : withConcordance).servers(needs),
+    async servers(needs) {
+      const servers = await (needs.nodes === undefined ? usual : withConcordance).servers(needs);
+      return lasting.has(needs) ? Object.assign(servers, { localAddress: toLasting(servers.localAddress) }) : servers;
+    },
     end: async () => void (await Promise.all([usual.end(), withConcordance.end()])),
   };
 }
@@ -74,6 +83,6 @@ async function readExpected(path: string): Promise<ExpectedFailure[]> {
 }
 
 /** Whether a check has failed because it was told to reconnect, which the protocol allows at any time and checks do not do. */
-function wasDisconnected({ what, received }: Outcome): boolean {
+function hasMetDrain({ what, received }: Outcome): boolean {
   return /\bserver_shutdown\b|\b1001\b/.test(JSON.stringify([what, received]));
 }

@@ -1,14 +1,13 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
-import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { DECLARE_GONE } from "../../../server/cluster/membership/statements.ts";
 import { startBalancer } from "../balancer.ts";
 import { queryOnce } from "../postgres.ts";
+import { type Gateway, Replacement } from "./replacement.ts";
 
 /*
  * Three gateways behind a balancer, which the conformance suite starts like one server. It takes PORT and DATA_DIR, and has one database
@@ -20,22 +19,12 @@ import { queryOnce } from "../postgres.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
 const GATEWAYS = 3;
-/** Time between the start of a gateway and the next replacement, in ms. */
-const REPLACE_MS = 10_000;
-/** Time from the last connection of a gateway to its drain, in ms. A drain ends idle agents, whose events no running check expects. */
-const LINGER_MS = 10_000;
-/** Maximum number of gateways that wait for their last connections. */
-const RETIRING = 4;
+/** Time for which a drained gateway still accepts the connections that the balancer has begun, in ms. */
+const DRAIN_DELAY_MS = 200;
+/** Time for which a drain waits for turns, in ms. Checks leave some that never end. */
+const DRAIN_MS = 20_000;
 /** Number of characters of a gateway's output that a report of its failure has. */
 const KEPT_OUTPUT = 2000;
-
-interface Gateway {
-  readonly url: string;
-  readonly child: ChildProcess;
-  readonly exited: Promise<number>;
-  /** Returns its signal, if one has ended it, and the end of its log, in one line. */
-  lastOutput(): string;
-}
 
 const { values: options } = parseArgs({ options: { postgres: { type: "string", default: "" }, replace: { type: "string" } } });
 const { DATA_DIR: folder = "", PORT: port = "0" } = process.env;
@@ -52,13 +41,15 @@ const databaseUrl = await openDatabase();
 // The first gateway creates the shared secrets.
 const serving = [await startGateway()];
 serving.push(...(await Promise.all(Array.from({ length: GATEWAYS - 1 }, startGateway))));
+const replacement = new Replacement(serving);
 const balancer = await startBalancer({
   port: Number(port),
   targets: serving.map(({ url }) => url),
+  targetsOf: replacement.targetsOf,
   keepsAddress: process.platform === "linux",
 });
 process.stdout.write(`Three gateways at ${balancer.url}\n`);
-if (options.replace !== undefined) await replaceForEver(options.replace);
+if (options.replace !== undefined) await replacement.run(balancer, startUnlessEnding, options.replace);
 
 async function openDatabase(): Promise<string> {
   const name = `conformance_${createHash("sha256").update(folder).digest("hex").slice(0, 16)}`;
@@ -79,9 +70,11 @@ async function startGateway(): Promise<Gateway> {
     DATABASE_URL: databaseUrl,
     FILES_DIR: join(folder, "files"),
     PEER_KEY: "conformance-".repeat(3),
+    DRAIN_DELAY: String(DRAIN_DELAY_MS),
+    DRAIN_TIME: String(DRAIN_MS),
     TAKEOVER_TIME: "600000",
   };
-  const env = { ...process.env, ...cluster, DRAIN_DELAY: "0", PORT: "0", DATA_DIR: join(folder, randomUUID()) };
+  const env = { ...process.env, ...cluster, PORT: "0", DATA_DIR: join(folder, randomUUID()) };
   const child = spawn(process.execPath, [GATEWAY], { env, stdio: "pipe" });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output = `${output}${chunk}`.slice(-KEPT_OUTPUT)));
@@ -101,22 +94,6 @@ async function startGateway(): Promise<Gateway> {
   return { url, child, exited, lastOutput };
 }
 
-/** Replaces the oldest gateway again and again, as a rolling upgrade does: the balancer lets its connections end, then it drains. */
-async function replaceForEver(report: string): Promise<void> {
-  const retiring = new Set<Promise<unknown>>();
-  for (await delay(REPLACE_MS); !isEnding; await delay(REPLACE_MS)) {
-    if (retiring.size >= RETIRING) continue;
-    const next = await startGateway().catch((error: unknown) => (isEnding ? null : Promise.reject(error)));
-    if (next === null) return;
-    balancer.add(next.url);
-    serving.push(next);
-    const { url, child, exited, lastOutput } = serving.shift() as Gateway;
-    const retired = balancer
-      .remove(url)
-      .then(() => delay(LINGER_MS))
-      .then(() => child.kill("SIGQUIT"))
-      .then(async () => appendFile(report, `${await exited} ${lastOutput()}\n`))
-      .finally(() => retiring.delete(retired));
-    retiring.add(retired);
-  }
+async function startUnlessEnding(): Promise<Gateway | null> {
+  return isEnding ? null : startGateway().catch((error: unknown) => (isEnding ? null : Promise.reject(error)));
 }

@@ -1,0 +1,16 @@
+/*
+ * A lasting client is a check whose connections must not be closed by a replacement. The balancer knows it by its loopback address: the
+ * suite gives each check one from 127.0.0.0/16.
+ */
+
+const USUAL = "127.0.";
+const LASTING = "127.1.";
+
+/** Returns the address of a lasting client in place of the usual one. */
+export function toLasting(address: string | undefined): string | undefined {
+  return address?.replace(USUAL, LASTING);
+}
+
+export function isLasting(address: string | undefined): boolean {
+  return address?.startsWith(LASTING) ?? false;
+}

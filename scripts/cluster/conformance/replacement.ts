@@ -1,0 +1,77 @@
+import type { ChildProcess } from "node:child_process";
+import { appendFile } from "node:fs/promises";
+import type { Socket } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Balancer } from "../balancer.ts";
+import { isLasting } from "./lasting-clients.ts";
+
+/** Time between the start of a gateway and the next replacement, in ms. */
+const REPLACE_MS = 10_000;
+/** Time without a connection of a lasting client after which its gateways are drained, in ms. */
+const LINGER_MS = 10_000;
+
+export interface Gateway {
+  readonly url: string;
+  readonly child: ChildProcess;
+  readonly exited: Promise<number>;
+  /** Returns its signal, if one has ended it, and the end of its log, in one line. */
+  lastOutput(): string;
+}
+
+/** Three gateways that are not drained for as long as lasting clients use them. */
+interface Spared {
+  readonly gateways: readonly Gateway[];
+  readonly released: PromiseWithResolvers<void>;
+  connections: number;
+  timer?: NodeJS.Timeout;
+}
+
+/** Replaces the oldest gateway again and again, as a rolling upgrade does. It is drained at once, with its clients and running turns. */
+export class Replacement {
+  readonly #serving: Gateway[];
+  #spared: Spared | null = null;
+
+  constructor(serving: readonly Gateway[]) {
+    this.#serving = [...serving];
+  }
+
+  /** See `BalancerOptions.targetsOf`. Lasting clients keep the gateways that served when the first of them came. */
+  readonly targetsOf = (client: Socket): string[] | null => {
+    if (!isLasting(client.remoteAddress)) return null;
+    const spared: Spared = this.#spared ?? { gateways: [...this.#serving], released: Promise.withResolvers(), connections: 0 };
+    this.#spared = spared;
+    clearTimeout(spared.timer);
+    spared.connections++;
+    client.once("close", () => {
+      if (--spared.connections > 0) return;
+      spared.timer = setTimeout(() => {
+        this.#spared = null;
+        spared.released.resolve();
+      }, LINGER_MS);
+    });
+    return spared.gateways.map(({ url }) => url);
+  };
+
+  /**
+   * @param start starts a gateway; returns null to end the replacement
+   * @param report file that gets a line for each replaced gateway
+   */
+  async run(balancer: Balancer, start: () => Promise<Gateway | null>, report: string): Promise<void> {
+    for (;;) {
+      await delay(REPLACE_MS);
+      const next = await start();
+      if (next === null) return;
+      const oldest = this.#serving.shift() as Gateway;
+      this.#serving.push(next);
+      balancer.add(next.url);
+      balancer.remove(oldest.url);
+      void this.#drain(oldest, report);
+    }
+  }
+
+  async #drain(gateway: Gateway, report: string): Promise<void> {
+    if (this.#spared?.gateways.includes(gateway)) await this.#spared.released.promise;
+    gateway.child.kill("SIGQUIT");
+    await appendFile(report, `${await gateway.exited} ${gateway.lastOutput()}\n`);
+  }
+}
