@@ -35,7 +35,7 @@ export function readBuiltinIdentity(
   if (oneOf(env, "IDENTITY", ["builtin", "off"], fallback, problems) !== "builtin") return null;
   if (devMode) problems.push("IDENTITY: must not be builtin in dev mode, which has no authentication. Set DEV_MODE=false as well.");
   if (authUrl !== null) problems.push("IDENTITY: must not be builtin together with AUTH_URL. Remove one of them.");
-  const publicUrl = env["PUBLIC_URL"]?.replace(/\/+$/, "") ?? "";
+  const publicUrl = env["PUBLIC_URL"]?.trim().replace(/\/+$/, "") ?? "";
   const { hostname, protocol } = URL.canParse(publicUrl) ? new URL(publicUrl) : { hostname: "", protocol: "" };
   if (publicUrl === "") {
     problems.push(

@@ -44,6 +44,7 @@ test.each([
   ["FILES_DIR", "files", ""],
   ["FILES_DIR", "/ada's files", '"/files"'],
   ["PEER_KEY", `"${"k".repeat(32)}`, `"${"secret".repeat(6)}"`],
+  ["FILES_DIR", "/files/#1", "/files  # shared"],
   ["PEER_PORT", "1", "0"],
   ["PEER_KEY", "k".repeat(32), "k".repeat(31)],
   ["PEER_KEY", "k".repeat(32), `${"k".repeat(32)} secret`],
@@ -58,6 +59,11 @@ test.each([
   const problems = problemsOf({ ...env, [name]: invalid });
   expect(problems).toEqual([expect.stringMatching(new RegExp(`^${name}: `))]);
   expect(problems[0]).not.toContain("secret");
+});
+
+test("a blank after PUBLIC_URL does not become a part of the address at which people sign in", () => {
+  const { builtinIdentity } = readConfig({ NODE_ENV: "production", PUBLIC_URL: "https://agents.example.com/ " });
+  expect(builtinIdentity?.publicUrl).toBe("https://agents.example.com");
 });
 
 test("the key of dev mode is accepted only on the gateway's own address", () => {

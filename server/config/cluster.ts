@@ -24,7 +24,7 @@ const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
 export function readCluster(env: Env, { devMode, host }: { devMode: boolean; host: string }, problems: string[]): ClusterConfig | null {
   if (!env["DATABASE_URL"]) return null;
-  const values = VARIABLES.map((name) => unquoted(env, name, problems));
+  const values = VARIABLES.map((name) => plain(env, name, problems));
   const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
   const mistake = mistakeIn(DATABASE_URL);
   if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
@@ -51,9 +51,10 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
   return { databaseUrl: DATABASE_URL, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
 }
 
-/** Reads a variable without the blanks around it. Quotes are a problem: `docker run --env-file` and `kubectl` pass them on. */
-function unquoted(env: Env, name: string, problems: string[]): string {
-  const text = env[name]?.trim() ?? "";
+/** Reads a variable without the blanks around it. Rejects quotes and comments, which `docker run --env-file` and `kubectl` pass on. */
+function plain(env: Env, name: string, problems: string[]): string {
+  const [text = "", comment] = (env[name] ?? "").trim().split(/\s+#/);
+  if (comment !== undefined) problems.push(`${name}: must not be followed by a comment. Put that on a line of its own.`);
   if (!/^(["']).*\1$/.test(text)) return text;
   problems.push(`${name}: must not be in quotes. Remove them; they have become a part of the value.`);
   return text.slice(1, -1);
