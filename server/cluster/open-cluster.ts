@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { StorageError } from "../../log/storage-error.ts";
 import type { ClusterConfig } from "../config/cluster.ts";
 import type { Logger } from "../observability/logger.ts";
 import { OWN_SCHEMA } from "../storage/database-pool.ts";
@@ -35,6 +36,8 @@ export interface OpenClusterOptions {
 const CONNECTIONS = 8;
 /** Time for which a gateway that starts waits for PostgreSQL, in ms. */
 const START_MS = 30_000;
+/** Messages of the driver about a missing password and about TLS. They are not worth waiting for. */
+const MISTAKE = /^SASL: |does not support SSL|certificate/;
 
 /**
  * Joins the cluster, and builds the local copies of its databases.
@@ -52,7 +55,7 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     undo.push(unlock);
     const database = new Database({ url: databaseUrl, name: connectionName(id), connections: CONNECTIONS, onAway });
     undo.push(() => database.close());
-    await database.persist(() => migrate(database), START_MS);
+    await database.persist(() => migrate(database).catch(withMistake), START_MS);
     await checkFilesFolder(database.query, filesDir);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
@@ -79,6 +82,12 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     for (const step of undo.reverse()) await step();
     throw error;
   }
+}
+
+function withMistake(error: Error): never {
+  throw MISTAKE.test(error.message)
+    ? new StorageError("failed", `PostgreSQL cannot be used: ${error.message}. Check DATABASE_URL.`)
+    : error;
 }
 
 /** Declares the last gateway of this data folder gone without waiting: the lock of the folder proves that its process has ended. */
