@@ -105,7 +105,7 @@ export async function cancelled(agent: Agent): Promise<Message> {
   return turn;
 }
 
-export function updatesOf(agent: Agent, sessionUpdate: string): Fields[] {
+function updatesOf(agent: Agent, sessionUpdate: string): Fields[] {
   return agent
     .told("session/update")
     .map(({ params }) => params?.["update"] as Fields)

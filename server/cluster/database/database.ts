@@ -51,7 +51,7 @@ const TYPES = new pg.TypeOverrides();
 TYPES.setTypeParser(pg.types.builtins.INT8, Number);
 
 /** Whether a statement that failed may succeed later. It may also have taken effect. */
-export function isPassing(error: unknown): boolean {
+function isPassing(error: unknown): boolean {
   return error instanceof pg.DatabaseError ? PASSING.test(error.code ?? "") : !(error instanceof StorageError);
 }
 
