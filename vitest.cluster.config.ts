@@ -6,6 +6,10 @@ const SLOWEST = [
   "server/cluster/faults.cluster-test.ts",
   "server/cluster/guard/one-agent.cluster-test.ts",
   "server/cluster/relay/messages.cluster-test.ts",
+  "scripts/cluster/conformance/sample.cluster-test.ts",
+  "scripts/cluster/local-cluster.cluster-test.ts",
+  "server/cluster/identity/identity.cluster-test.ts",
+  "server/cluster/identity/move-accounts.cluster-test.ts",
 ];
 
 // Tests of several gateways. They start PostgreSQL, which has to be installed: see docs/contributing.md.
@@ -17,8 +21,8 @@ export default defineConfig({
     // Each module is loaded once, so no test may change its process.
     ...IN_SHARED_PROCESS,
     pool: "forks",
-    // More than two cores can run, because the tests often wait for beats and takeovers.
-    maxWorkers: 3,
+    // Twice the number of cores, because the tests wait for beats, takeovers and time limits for about half of their time.
+    maxWorkers: 4,
     sequence: { sequencer: slowestFirst(SLOWEST) },
   },
 });

@@ -73,15 +73,21 @@ test(
       await fault(owner);
       if (owner.gateway.hasEnded) await owner.gateway.restart();
       nodes.push(owner);
+      for (const client of clients) client.isSlow = false;
+    };
+    /** Waits for the takeover. Each fault meets clients at full speed; after it, they need not keep the processors busy. */
+    const takeover = async () => {
+      for (const client of clients) client.isSlow = true;
+      await progress();
     };
     const withoutIt = async () => {
       for (const client of clients) client.reconnect();
-      await progress();
+      await takeover();
     };
     for (let round = 0; round < ROUNDS; round++) {
       await hitOwner(async ({ gateway }) => {
         await gateway.kill();
-        await progress();
+        await takeover();
       });
       await hitOwner(async ({ gateway }) => {
         process.kill(gateway.pid, "SIGSTOP");

@@ -6,6 +6,7 @@ import type { AnyServerEvent } from "../../../generated/gateway/events.ts";
 /** Turns on one connection, below the limit of its messages. */
 const TURNS_PER_CONNECTION = 10;
 const PAUSE_MS = 30;
+const SLOW_PAUSE_MS = 250;
 
 /** Runs turn after turn in a session, on connection after connection, and notes everything that contradicts a whole log. */
 export class BusyClient {
@@ -15,6 +16,8 @@ export class BusyClient {
   /** ID of each acknowledged turn, by its `clientTurnId`. */
   readonly acknowledged = new Map<string, string>();
   readonly problems: string[] = [];
+  /** Whether it pauses longer between turns, which saves processor time while a test only waits. */
+  isSlow = false;
   readonly #url: () => string;
   readonly #text: string;
   readonly #ended = new Set<string>();
@@ -57,6 +60,10 @@ export class BusyClient {
     await this.#running;
   }
 
+  get #pauseMs(): number {
+    return this.isSlow ? SLOW_PAUSE_MS : PAUSE_MS;
+  }
+
   async #run(): Promise<void> {
     while (!this.#isStopped) {
       const socket = new WebSocket(`${this.#url().replace("http", "ws")}/ws`);
@@ -65,7 +72,7 @@ export class BusyClient {
       const last = this.#turn + TURNS_PER_CONNECTION;
       socket.on("error", () => undefined).on("message", (data) => this.#hear(socket, String(data), last));
       await new Promise((resolve) => socket.once("close", resolve));
-      await sleep(PAUSE_MS);
+      await sleep(this.#pauseMs);
     }
   }
 
@@ -91,7 +98,7 @@ export class BusyClient {
     if (!this.#isAcknowledged || !this.#ended.has(this.acknowledged.get(clientTurnId) ?? "")) return;
     this.#isAcknowledged = false;
     if (++this.#turn >= lastTurn) socket.terminate();
-    else setTimeout(runTurn, PAUSE_MS);
+    else setTimeout(runTurn, this.#pauseMs);
   }
 
   #add(event: AnyServerEvent & { seq: number }, json: string): void {
