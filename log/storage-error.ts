@@ -26,6 +26,13 @@ export class StorageError extends Error {
   }
 }
 
+/** The gateway has left its cluster while an operation was under way. */
+export class LeftClusterError extends StorageError {
+  constructor() {
+    super("away", "The gateway has left its cluster.");
+  }
+}
+
 /** Whether an operation was accepted but is delayed because the disk is full. */
 export function isDelayed(error: unknown): error is StorageError {
   return error instanceof StorageError && error.failure === "delayed";

@@ -1,8 +1,10 @@
 import { expect, onTestFinished, test, vi } from "vitest";
+import { createLogger } from "../observability/logger.ts";
+import { toGatewayError } from "../request/report-error.ts";
 import { startCuttingProxy } from "./testing/cutting-proxy.ts";
 import { startTestCluster } from "./testing/test-cluster.ts";
 
-test("a gateway that leaves does not take its own mark for a takeover", async () => {
+test("a gateway that leaves does not take its own mark for a takeover, nor a late request for a failure", async () => {
   const database = await startTestCluster();
   const gateway = await database.start();
   const { cluster } = gateway;
@@ -17,6 +19,12 @@ test("a gateway that leaves does not take its own mark for a takeover", async ()
   await gateway.close();
   expect(fenced).not.toHaveBeenCalled();
   expect(await database.query("SELECT gone FROM gateways")).toEqual([{ gone: true }]);
+
+  const lines: string[] = [];
+  const log = createLogger("warn", { write: (line) => lines.push(line) });
+  const late = await cluster.database.query("SELECT 1", []).catch((error: unknown) => toGatewayError(error, () => log));
+  expect(late).toMatchObject({ code: "OUTCOME_UNKNOWN" });
+  expect(lines).toEqual([]);
 });
 
 test("a gateway that has lost the database finds out from another one that it is gone", async () => {

@@ -1,6 +1,6 @@
 import { ERROR_CODES } from "../../generated/gateway/error-codes.ts";
 import type { ErrorCode } from "../../generated/gateway/types.ts";
-import { isDelayed, StorageError } from "../../log/storage-error.ts";
+import { isDelayed, LeftClusterError, StorageError } from "../../log/storage-error.ts";
 import type { Logger } from "../observability/logger.ts";
 import { GatewayError } from "./gateway-error.ts";
 
@@ -8,12 +8,17 @@ import { GatewayError } from "./gateway-error.ts";
 const FULL_RETRY_MS = 5000;
 
 /**
- * Converts an error to the one that the client receives. A `GatewayError` is returned unchanged. Any other error is logged, and becomes
- * `INTERNAL` without details.
+ * Converts an error to the one that the client receives. A `GatewayError` is returned unchanged. Any other error is logged, and a
+ * failure becomes `INTERNAL` without details.
  */
 export function toGatewayError(error: unknown, makeLog: () => Logger): GatewayError {
   if (error instanceof GatewayError) return error;
   const log = makeLog();
+  // Usual at a shutdown, for a request that waits for another gateway. Its client is disconnected already.
+  if (error instanceof LeftClusterError) {
+    log.info("request ended with the gateway");
+    return new GatewayError("OUTCOME_UNKNOWN", "The gateway has shut down. Check whether the request took effect before sending it again.");
+  }
   if (error instanceof StorageError && error.failure === "full") {
     log.error({ error }, "disk is full");
     return new GatewayError("INTERNAL", "The gateway's disk is full. Nothing was changed. Retry later.", { retryAfterMs: FULL_RETRY_MS });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
-import { StorageError } from "../../../log/storage-error.ts";
+import { LeftClusterError, StorageError } from "../../../log/storage-error.ts";
 
 /** A statement that is prepared once for each connection. */
 export interface Prepared {
@@ -207,5 +207,5 @@ function configOf(sql: string | Prepared, params: readonly unknown[], answerMs: 
 
 /** Returns the error for work of a gateway that is gone, or has shut down. */
 export function leftCluster(): StorageError {
-  return new StorageError("away", "The gateway has left its cluster.");
+  return new LeftClusterError();
 }
