@@ -156,7 +156,7 @@ export class SessionDirectory {
       const log = new SessionLog(this.#options.log, tenantId, record.id, 0);
       try {
         const openTurn = await fill(record, log);
-        const runtime = this.#builder.build(tenantId, record, log, NO_TURNS, false);
+        const runtime = this.#builder.build(tenantId, record, log, NO_TURNS, log.lastSeq === 0);
         runtime.endForkedTurn(openTurn);
         this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
         await log.whenCommitted(log.lastSeq);

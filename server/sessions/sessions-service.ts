@@ -273,6 +273,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       ]);
     } catch (error) {
       if (error instanceof StorageError && error.failure === "condition") {
+        if (call.session.state.closing === "deleted") throw sessionNotFound(record.id);
         throw new GatewayError("VERSION_CONFLICT", "The session has changed. Read it again and retry.", { sessionId: record.id });
       }
       throw error;

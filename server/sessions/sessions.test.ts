@@ -171,6 +171,16 @@ test("deleting a session stops its turn, and removes it from lists, participants
   expect(watcher.heard.filter(({ type }) => type === "session_deleted")).toHaveLength(1);
 });
 
+test("a fork without events takes turns", async () => {
+  const gateway = await startTestGateway();
+  const client = await gateway.connect();
+  const forked = await gateway.request("POST", `/api/v1/sessions/${await client.createSession()}/fork`, { body: {} });
+  const { id: sessionId } = (await forked.json()) as Session;
+  await client.join(sessionId);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go", clientTurnId: randomUUID() }, "ack");
+  expect((await client.turnEnd(turnId)).type).toBe("turn_complete");
+});
+
 test("a deleted session does not reappear after a restart", async () => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();

@@ -450,3 +450,9 @@ test("only a running turn can be stopped or steered", () => {
   expect(controlRejection(play(running).state)).toBeNull();
   expect(controlRejection(play([...running, { kind: "stop", userId: "bob" }]).state)).toBe("NO_ACTIVE_TURN");
 });
+
+test("a deleted session stays closed, also if a racing request archives or reopens it", () => {
+  const deleted: Input[] = [{ kind: "close", reason: "deleted" }];
+  expect(play([...deleted, { kind: "close", reason: "archived" }]).state.closing).toBe("deleted");
+  expect(play([...deleted, { kind: "reopen" }]).state.closing).toBe("deleted");
+});

@@ -164,14 +164,14 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       shutDownAgent(builder, "idle");
       break;
     case "close":
-      builder.set({ closing: input.reason });
+      if (builder.state.closing !== "deleted") builder.set({ closing: input.reason });
       close(builder, input.reason);
       break;
     case "drain":
       builder.set({ isDraining: true });
       break;
     case "reopen":
-      builder.set({ closing: null });
+      if (builder.state.closing !== "deleted") builder.set({ closing: null });
       break;
   }
 }
