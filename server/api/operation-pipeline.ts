@@ -19,6 +19,7 @@ import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
 import type { Subscriber } from "../sessions/log/broadcaster.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
+import { unlessDeleted } from "../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../sessions/session-runtime.ts";
 import { conditionalRead } from "./conditional-read.ts";
 import type { Answer, Idempotency, IdempotentRequest } from "./idempotency.ts";
@@ -168,7 +169,7 @@ export class OperationPipeline {
     } catch (error) {
       // Run the after-reply callbacks even if the request fails.
       call.replied();
-      throw error;
+      throw await unlessDeleted(error, session);
     } finally {
       if (session !== null) session.runningRequests--;
       await form?.discard();

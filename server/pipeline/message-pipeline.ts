@@ -11,6 +11,7 @@ import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
 import { toGatewayError } from "../request/report-error.ts";
 import type { Subscriber } from "../sessions/log/broadcaster.ts";
+import { unlessDeleted } from "../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../sessions/session-runtime.ts";
 import { type DecodedMessage, decode, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
@@ -132,6 +133,8 @@ export class MessagePipeline<Connection extends MessageConnection> {
         if (message.ref !== undefined) reply.ref = message.ref;
         const sending = connection.reply(row.serializeReply(reply as never));
         if (sending !== undefined) await sending;
+      } catch (error) {
+        throw await unlessDeleted(error, session);
       } finally {
         if (session !== null) session.runningRequests--;
         call.replied();

@@ -73,6 +73,8 @@ export class SessionRuntime {
   readonly lastSettings: LastSettings;
   /** Number of requests that have found the session and may still change it. It stays in memory, and with this gateway, meanwhile. */
   runningRequests = 0;
+  /** Resolves when the session is deleted. Null if nobody deletes it. */
+  deletion: Promise<void> | null = null;
   readonly #options: SessionRuntimeOptions;
   readonly #driver: SessionDriver;
   readonly #projection: SessionProjection;

@@ -68,8 +68,6 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   readonly #options: SessionsServiceOptions;
   /** Changes by session. One after the other, so that the journal records the state before each. */
   readonly #changes = new SerialQueue();
-  /** Deletions that are running. Requests at the same time share one. */
-  readonly #removals = new Map<SessionRuntime, Promise<void>>();
 
   constructor(options: SessionsServiceOptions) {
     this.#options = options;
@@ -211,11 +209,13 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
 
   async deleteSession({ sessionId }: DeleteSessionReceived, call: SessionCall) {
     const { session } = call;
-    const removing = this.#removals.get(session) ?? this.#remove(call).finally(() => this.#removals.delete(session));
-    this.#removals.set(session, removing);
+    session.deletion ??= this.#remove(call).catch((error: unknown) => {
+      session.deletion = null;
+      throw error;
+    });
     // `/acp` does not count its requests.
     session.runningRequests++;
-    await removing.finally(() => session.runningRequests--);
+    await session.deletion.finally(() => session.runningRequests--);
     this.#options.activity.deleted(call.membership.tenantId, sessionId);
     const frame = textFrame(serializeSessionDeleted({ sessionId }));
     const { broadcaster } = this.#options;

@@ -1,16 +1,38 @@
+import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import { apiOf } from "../../tenants/testing/test-tenants.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
-test("archiving a session that is deleted meanwhile does not find it", async () => {
+test("a request whose session is deleted while it runs does not find it", async () => {
   const gateway = await (await startTestCluster()).start();
   const api = apiOf(gateway.url, "dev");
-  const sessionId = await (await gateway.connect()).createSession();
+  const client = await gateway.connect();
   const { storage } = gateway.cluster;
-  const transact = storage.transact.bind(storage);
+  const [transact, query] = [storage.transact.bind(storage), storage.query.bind(storage)];
+  let sessionId = "";
+  const remove = async () => expect((await api("DELETE", `sessions/${sessionId}`)).status).toBe(204);
   vi.spyOn(storage, "transact").mockImplementation(async (database, statements) => {
-    if (statements[0]?.sql.includes("archived = ?")) expect((await api("DELETE", `sessions/${sessionId}`)).status).toBe(204);
+    if (statements[0]?.sql.includes("archived = ?")) await remove();
     return transact(database, statements);
   });
-  expect(await api("POST", `sessions/${sessionId}/archive`)).toMatchObject({ status: 404, body: { code: "SESSION_NOT_FOUND" } });
+  vi.spyOn(storage, "query").mockImplementation(async (database, sql, params) => {
+    if (sql.includes("client_turn_id = ?")) await remove();
+    return query(database, sql, params);
+  });
+  /** Returns a session that looks for repeated turns in its database. */
+  const forked = async (): Promise<string> => {
+    const original = await client.createSession();
+    await client.join(original);
+    await client.runTurn(original, "Before");
+    return (await api("POST", `sessions/${original}/fork`, {})).body.id;
+  };
+  const notFound = { status: 404, body: { code: "SESSION_NOT_FOUND" } };
+  const turn = { text: "Late", clientTurnId: randomUUID() };
+
+  sessionId = await client.createSession();
+  expect(await api("POST", `sessions/${sessionId}/archive`)).toMatchObject(notFound);
+  sessionId = await forked();
+  expect(await api("POST", `sessions/${sessionId}/turns`, turn)).toMatchObject(notFound);
+  sessionId = await forked();
+  expect(await client.refusal({ type: "run_turn", sessionId, ...turn })).toBe("SESSION_NOT_FOUND");
 });
