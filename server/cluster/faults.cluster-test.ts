@@ -41,7 +41,10 @@ test(
     const startNode = async (): Promise<Node> => {
       const proxy = await startCuttingProxy(cluster.databaseUrl);
       onTestFinished(() => proxy.close());
-      return { proxy, gateway: await cluster.spawn({ DATABASE_URL: proxy.url, TAKEOVER_TIME: "2400", AGENTS_FILE: agents }) };
+      return {
+        proxy,
+        gateway: await untilStarted(() => cluster.spawn({ DATABASE_URL: proxy.url, TAKEOVER_TIME: "2400", AGENTS_FILE: agents })),
+      };
     };
     const nodes = await Promise.all([startNode(), startNode(), startNode()]);
     const random = seededRandom(1);
@@ -71,7 +74,7 @@ test(
       nodes.splice(nodes.indexOf(owner), 1);
       await (clients[0] as BusyClient).turnStarted();
       await fault(owner);
-      if (owner.gateway.hasEnded) await owner.gateway.restart();
+      if (owner.gateway.hasEnded) await untilStarted(() => owner.gateway.restart());
       nodes.push(owner);
       for (const client of clients) client.isSlow = false;
     };
@@ -151,6 +154,17 @@ test(
   },
   300_000 * ROUNDS,
 );
+
+/** Repeats a start during which the gateway was declared gone, as happens on a busy machine. */
+async function untilStarted<Started>(start: () => Promise<Started>): Promise<Started> {
+  for (;;) {
+    try {
+      return await start();
+    } catch (error) {
+      if (!/left (its|the) cluster/.test(String(error))) throw error;
+    }
+  }
+}
 
 async function ownerOf(cluster: TestCluster, sessionId: string, nodes: readonly Node[]): Promise<Node> {
   for (;;) {

@@ -77,7 +77,9 @@ export class GatewayProcess {
       const address = LISTENS.exec(line)?.[1];
       if (address !== undefined) listening.resolve(address);
     });
-    child.once("exit", (code, signal) => listening.reject(new Error(`The gateway ended with ${code ?? signal}:\n${this.errors}`)));
+    child.once("exit", (code, signal) => {
+      listening.reject(new Error(`The gateway ended with ${code ?? signal}:\n${this.errors || (this.output.at(-1) ?? "")}`));
+    });
     this.#port = Number(new URL(await listening.promise).port);
   }
 
