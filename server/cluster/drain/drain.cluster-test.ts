@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { answer, startWaitingTurn } from "../../gateways/testing/waiting-turn.ts";
+import { SessionsService } from "../../sessions/sessions-service.ts";
 import { apiOf } from "../../tenants/testing/test-tenants.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
@@ -57,12 +58,14 @@ test("a session moves only after the request that changes it has ended", async (
   const client = await old.connect();
   const [changed, resting] = [await client.createSession(), await client.createSession()];
   const api = apiOf(other.url, "dev");
+  // The first request of a caller may write, which the lock would hold up.
+  await api("GET", `sessions/${changed}`);
+  const archiving = vi.spyOn(SessionsService.prototype, "archiveSession");
+  onTestFinished(() => archiving.mockRestore());
   const { archived } = await other.cluster.database.transaction(async (query) => {
     await query("LOCK TABLE changes IN EXCLUSIVE MODE", []);
     const archived = api("POST", `sessions/${changed}/archive`);
-    await expect
-      .poll(() => cluster.query("SELECT FROM pg_locks WHERE NOT granted AND relation = 'changes'::regclass"), WAIT)
-      .not.toEqual([]);
+    await expect.poll(() => archiving.mock.calls, WAIT).toHaveLength(1);
     old.app.drain.begin();
     await expect.poll(() => old.cluster.claims.keys, WAIT).not.toContain(`session/${resting}`);
     expect(old.cluster.claims.keys).toContain(`session/${changed}`);

@@ -5,7 +5,7 @@ import { LINK_PATH } from "./link-protocol.ts";
 import { REQUEST_PATH } from "./request-protocol.ts";
 import { ADA, BOB, call, cuttable, startPair } from "./testing/test-gateways.ts";
 
-test("a relayed request is answered as a direct one, and counts only where its client is connected", async () => {
+test("a relayed request is answered as a direct one, and counts once against the limits of its client", async () => {
   const { agents, owner, other, direct, sessionId } = await startPair({ config: { writeLimit: 3 } });
   const path = `sessions/${sessionId}`;
   const headers = { "idempotency-key": "once", "x-request-id": "request-1" };
@@ -20,7 +20,8 @@ test("a relayed request is answered as a direct one, and counts only where its c
   const conflict = await call(other, BOB, "PATCH", path, { name: "second" }, { ...headers, "if-match": '"7"' });
   expect(conflict.body).toMatchObject({ status: 409, code: "VERSION_CONFLICT", instance: "request-1" });
   expect((await call(other, BOB, "PATCH", path, { name: "second" })).status).toBe(429);
-  expect((await call(owner, BOB, "PATCH", path, { name: "second" })).headers.get("ratelimit")).toContain("r=2");
+  expect((await call(owner, BOB, "PATCH", path, { name: "second" })).status).toBe(429);
+  expect((await call(other, ADA, "PATCH", path, { name: "second" })).headers.get("ratelimit")).toContain("r=2");
 
   const reads = [
     ["GET", ""],
