@@ -3,11 +3,17 @@ import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Gateways } from "../foundation/gateways.ts";
 import { SerialQueue } from "../foundation/serial-queue.ts";
-import { GatewayError } from "../request/gateway-error.ts";
+import { GatewayError, type GatewayErrorData } from "../request/gateway-error.ts";
 import { type Membership, OperatorAccess } from "../request/membership.ts";
 import type { DatabaseName } from "../storage/database-pool.ts";
 import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
 import type { Storage } from "../storage/storage.ts";
+
+/**
+ * Suggested delay before a request is repeated whose key another gateway holds, in ms. That one may have crashed: the two retries that an
+ * SDK has left must outlast the default `TAKEOVER_TIME`.
+ */
+const ELSEWHERE_RETRY_MS = 4000;
 
 /** A response that is stored with its key. */
 export interface Answer {
@@ -152,7 +158,7 @@ export class Idempotency {
     if (row === undefined) return this.#claim(request, fingerprint, false);
     if (row.status === null) {
       const handler = row.headers;
-      if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler))) throw stillRunning();
+      if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler))) throw stillRunning({ retryAfterMs: ELSEWHERE_RETRY_MS });
       // Only the same request creates the same resource.
       const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, headers = ?, created_at = ?
                    WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS ?`;
@@ -177,8 +183,8 @@ export class Idempotency {
   }
 }
 
-function stillRunning(): GatewayError {
-  return new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.");
+function stillRunning(data: GatewayErrorData = {}): GatewayError {
+  return new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.", data);
 }
 
 /** Returns the database with the keys of a caller. Requests of operators belong to no tenant. */
