@@ -12,6 +12,8 @@ export interface SessionRef {
   readonly record: { readonly id: string };
   /** `committedSeq` is the sequence number of the last committed event; 0 if there is none. */
   readonly log: { readonly committedSeq: number };
+  /** See `SessionRuntime.deletion`. */
+  readonly deletion?: Promise<void> | null;
 }
 
 /** Context of an HTTP request. */

@@ -14,6 +14,7 @@ import type { HistoryService } from "./history/history-service.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
+import { sessionNotFound } from "./session-not-found.ts";
 import type { SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import type { SessionsService } from "./sessions-service.ts";
@@ -76,6 +77,8 @@ export class SessionForker {
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     await this.#copyFiles(source.record.id, record.id, copied);
+    // Files that were removed meanwhile have been skipped.
+    if (source.deletion !== null) throw sessionNotFound(source.record.id);
     await this.#options.storage.applyJournal({ sessionId: record.id });
     return copied.openTurn;
   }

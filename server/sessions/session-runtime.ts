@@ -29,6 +29,7 @@ import { isDown } from "./state/agent-steps.ts";
 import { limitTurnText } from "./state/limit-event.ts";
 import type { OpenTurn, ReadTurn } from "./state/open-turn.ts";
 import { type Input, resume } from "./state/session-machine.ts";
+import { sessionNotFound } from "./session-not-found.ts";
 import { endForkedTurn, recover } from "./state/session-recovery.ts";
 import { type ClosingReason, initialState, type SessionState } from "./state/session-state.ts";
 import { turnsBefore } from "./state/turn-admission.ts";
@@ -256,9 +257,11 @@ export class SessionRuntime {
    * Changes the session while no turn is running. Turns that are accepted in the meantime start afterwards.
    *
    * @param withoutAgent whether the agent is shut down first
-   * @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS
+   * @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS
    */
   async betweenTurns(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
+    // The change would create the folder of the session again.
+    if (this.deletion !== null) throw sessionNotFound(this.record.id);
     if (this.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
     if (this.isBusy || this.#loop.state.active !== null) {
       throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");

@@ -35,4 +35,31 @@ test("a request whose session is deleted while it runs does not find it", async 
   expect(await api("POST", `sessions/${sessionId}/turns`, turn)).toMatchObject(notFound);
   sessionId = await forked();
   expect(await client.refusal({ type: "run_turn", sessionId, ...turn })).toBe("SESSION_NOT_FOUND");
+
+  // The fork finds no events, or no files.
+  sessionId = await forked();
+  const events = storage.events.bind(storage);
+  vi.spyOn(storage, "events").mockImplementationOnce((request) => remove().then(() => events(request)));
+  expect(await api("POST", `sessions/${sessionId}/fork`, {})).toMatchObject(notFound);
+  sessionId = await forked();
+  vi.spyOn(storage, "events").mockImplementationOnce((request) => events(request).finally(remove));
+  expect(await api("POST", `sessions/${sessionId}/fork`, {})).toMatchObject(notFound);
+});
+
+test("a request whose key a lost gateway holds is told to wait for the takeover, and runs after it", async () => {
+  const cluster = await startTestCluster();
+  const [lost, other] = await Promise.all([cluster.start(), cluster.start()]);
+  const create = ({ url }: { url: string }) => apiOf(url, "dev")("POST", "sessions", { agentType: "echo" }, { "idempotency-key": "once" });
+  const [begun, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<never>()];
+  vi.spyOn(lost.cluster.claims, "claim").mockImplementation(({ key }) => {
+    if (key.startsWith("session/")) begun.resolve();
+    return ended.promise;
+  });
+  const first = create(lost).catch(() => undefined);
+  await begun.promise;
+  expect(await create(other)).toMatchObject({ status: 409, body: { code: "CONFLICT", retryAfterMs: 4000 } });
+  await cluster.declareGone(lost);
+  expect((await create(other)).status).toBe(201);
+  ended.reject(new Error("The gateway is gone."));
+  await first;
 });

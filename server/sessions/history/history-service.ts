@@ -4,6 +4,7 @@ import type { DurableEvent, HistoryMessage } from "../../../generated/gateway/ty
 import { payloads } from "../../../log/text-frame.ts";
 import type { Call, SessionRef } from "../../request/call.ts";
 import type { Storage } from "../../storage/storage.ts";
+import { unlessDeleted } from "../session-not-found.ts";
 import {
   type LogRange,
   type Query,
@@ -89,6 +90,8 @@ export class HistoryService implements HistoryHandlers<Call> {
     await this.#storage.applyJournal({ sessionId });
     const request = { sessionId, afterSeq, untilSeq: lastSeq, maxBytes: LIMITS.eventsPageBytes, maxCount: limit };
     const run = await this.#storage.events(request);
+    // Callers that read page after page would never end.
+    if (run.lastSeq <= afterSeq) throw await unlessDeleted(new Error(`The log ${sessionId} ends at ${afterSeq}, before ${lastSeq}.`), session);
     const frames = Buffer.from(run.frames.buffer, run.frames.byteOffset, run.frames.byteLength);
     return { texts: [...payloads(frames)], reached: run.lastSeq, lastSeq, hasMore: run.lastSeq < lastSeq };
   }
