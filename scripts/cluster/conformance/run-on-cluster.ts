@@ -25,7 +25,9 @@ export interface ClusterRun {
 
 const LAUNCHER = fileURLToPath(new URL("three-gateways.ts", import.meta.url));
 /** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
-const OUTLASTING = ["acp-v1/http/idle"];
+const OUTLASTING = ["acp-v1/http/idle", "acp-v1/negatives/acp", "gateway-v1/negatives/ws", "rest-v1/negatives/rest"];
+/** A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause. */
+const SIGNS_OF_DRAIN = /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped))\b/;
 
 /** Runs checks of the conformance suite with each connection to another of three gateways. */
 export async function runOnCluster({ spec, postgresUrl, only, replacements, onResult, onRepeat }: ClusterRun): Promise<ReportedOutcome[]> {
@@ -82,7 +84,7 @@ async function readExpected(path: string): Promise<ExpectedFailure[]> {
   return JSON.parse(await readFile(new URL(path, import.meta.url), "utf8")) as ExpectedFailure[];
 }
 
-/** Whether a check has failed because it was told to reconnect, which the protocol allows at any time and checks do not do. */
+/** Whether a failure may be the effect of a drain, which the protocol allows at any time. Checks do not reconnect. */
 function hasMetDrain({ what, received }: Outcome): boolean {
-  return /\bserver_shutdown\b|\b1001\b/.test(JSON.stringify([what, received]));
+  return SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
 }
