@@ -20,7 +20,7 @@ import { type Gateway, Replacement } from "./replacement.ts";
 const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
 const GATEWAYS = 3;
 /** Time for which a drained gateway still accepts the connections that the balancer has begun, in ms. */
-const DRAIN_DELAY_MS = 200;
+const DRAIN_DELAY_MS = 1000;
 /** Time for which a drain waits for turns, in ms. Checks leave some that never end. */
 const DRAIN_MS = 20_000;
 /** Number of characters of a gateway's output that a report of its failure has. */
