@@ -137,3 +137,9 @@ test("each start uses the latest MCP servers", async () => {
   await session.agent.activate();
   expect(agents.context?.mcpServers).toEqual([server("second")]);
 });
+
+test("a turn that a shutdown has overtaken fails with SHUTTING_DOWN, after which clients repeat it", async () => {
+  const { session, accept } = await openTestSessions();
+  await session.close("shutdown");
+  await expect(accept()).rejects.toMatchObject({ code: "SHUTTING_DOWN" });
+});

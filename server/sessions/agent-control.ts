@@ -1,5 +1,6 @@
 import { GatewayError } from "../request/gateway-error.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
+import { closingError } from "./closing-error.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import { checkMode, checkOption, inOptions, type OptionFields, type SettingsChange } from "./state/setting-checks.ts";
@@ -19,14 +20,14 @@ export class AgentControl {
   /**
    * Starts the agent unless it is running. Resolves when the agent is ready or running a turn.
    *
-   * @throws GatewayError the code of the failure if the agent cannot be started; SESSION_ARCHIVED; INVALID_STATE while the session is
-   * closing
+   * @throws GatewayError the code of the failure if the agent cannot be started; SESSION_ARCHIVED; see `closingError` while the
+   * session is closing
    */
   async activate(): Promise<void> {
     for (;;) {
       const { status, closing } = this.#loop.state;
       if (closing === "archived") throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
-      if (closing !== null) throw new GatewayError("INVALID_STATE", "The session is closing.");
+      if (closing !== null) throw closingError(closing);
       if (status === "ready" || status === "running" || status === "waiting") return;
       this.#log.assertNotStalled();
       this.#loop.dispatch({ kind: "activate" });

@@ -7,6 +7,7 @@ import type { AcceptedTurn } from "../storage/accepted-turn.ts";
 import type { Keep } from "../storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import { type AttachmentStore, attach } from "./attached-media.ts";
+import { closingError } from "./closing-error.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionState } from "./state/session-state.ts";
 import { turnRejection, turnsBefore } from "./state/turn-admission.ts";
@@ -97,10 +98,10 @@ export class TurnIntake {
       throw new GatewayError(rejection, "A turn is already running. Wait for its end, stop it, or set whenBusy.");
     if (rejection !== null)
       throw new GatewayError(rejection, `The queue is full: it holds at most ${LIMITS.queuedTurns} turns. Wait until one has started.`);
-    const { isDraining, active } = this.#options.state();
+    const { isDraining, active, closing } = this.#options.state();
     // Behind a running turn it is queued, and the next gateway starts it.
     if (isDraining && active === null) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the turn again later.");
-    if (this.#options.state().closing !== null) throw new GatewayError("INVALID_STATE", "The session is closing.");
+    if (closing !== null) throw closingError(closing);
     const before = turnsBefore(this.#options.state(), this.#recording);
     const queued = before > 0 && request.whenBusy !== "interrupt";
     let turn = this.#turnOf(request, userId);
