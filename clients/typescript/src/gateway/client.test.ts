@@ -174,6 +174,27 @@ test("after a shutdown the client waits as long as the gateway asks", async () =
   await gateway.open();
 });
 
+test("a call that a gateway rejects after it has announced its shutdown is sent to the next one", async () => {
+  const gateway = await ScriptedGateway.start();
+  const client = testClient(gateway.url);
+  void client.connect();
+  const first = await gateway.open();
+  // A gateway that is drained alone keeps its connections for minutes.
+  const early = client.createSession({ name: "early" });
+  first.refuse(await first.next("create_session"), "SHUTTING_DOWN");
+  await expect(early).rejects.toMatchObject({ code: "SHUTTING_DOWN" });
+
+  first.send({ type: "server_shutdown", reason: "upgrade", reconnectAfterMs: 1 });
+  const late = client.createSession({ name: "late" });
+  first.refuse(await first.next("create_session"), "SHUTTING_DOWN");
+  first.close(CLOSE_CODES.SHUTDOWN);
+  const second = await gateway.open();
+  const repeated = await second.next("create_session");
+  expect(repeated).toMatchObject({ name: "late" });
+  second.refuse(repeated, "AGENT_NOT_FOUND");
+  await expect(late).rejects.toMatchObject({ code: "AGENT_NOT_FOUND" });
+});
+
 test.each(["before welcome", "after welcome", "after authenticate"])("a connection that is lost %s is tried again", async (moment) => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url, { token: "token" });

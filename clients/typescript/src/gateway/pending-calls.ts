@@ -21,7 +21,9 @@ interface PendingCall {
   readonly ref: string;
   readonly type: MessageType;
   readonly json: string;
-  readonly repeatable: boolean;
+  repeatable: boolean;
+  /** Whether the caller sends it again itself on the next connection. */
+  readonly isOfConnection: boolean;
   readonly onReply: ((reply: never) => void) | undefined;
   readonly resolve: (reply: never) => void;
   readonly reject: (error: Error) => void;
@@ -45,6 +47,8 @@ export class PendingCalls {
   #triggerPacer = new Pacer();
   #pacing: ReturnType<typeof setTimeout> | undefined;
   #lastRef = 0;
+  /** Whether the gateway has announced that it closes the connection. */
+  #isEnding = false;
 
   /**
    * @param timeoutMs time limit for a response, including the wait for a connection
@@ -78,6 +82,7 @@ export class PendingCalls {
         type,
         json,
         repeatable: options.repeatable ?? isRead(type, fields),
+        isOfConnection: options.repeatable === false,
         onReply: options.onReply,
         resolve,
         reject,
@@ -105,6 +110,7 @@ export class PendingCalls {
    */
   disconnected(): void {
     this.#send = null;
+    this.#isEnding = false;
     clearTimeout(this.#pacing);
     for (const call of this.#calls.values()) {
       if (!call.sent || call.repeatable) continue;
@@ -123,8 +129,14 @@ export class PendingCalls {
 
   /** Settles the call that an event answers, if any. */
   receive(event: ServerEvent): void {
+    if (event.type === "server_shutdown") this.#isEnding = true;
     const call = "ref" in event && event.ref !== undefined ? this.#calls.get(event.ref) : undefined;
     if (call === undefined) return;
+    if (this.#isEnding && event.type === "error" && event.code === "SHUTTING_DOWN" && !call.isOfConnection) {
+      // It had no effect, so the next gateway gets it.
+      call.repeatable = true;
+      return;
+    }
     this.#settle(call, () => {
       if (event.type === "error") {
         call.reject(new GatewayError(event));
