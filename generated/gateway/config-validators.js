@@ -3360,7 +3360,7 @@ export const FromAgentHost = validate44;
 const schema77 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"}],"$id":"spec://export/FromAgentHost"};
 const schema94 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
 const schema78 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}}},"required":["type","protocol","agents"]};
-const schema79 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
+const schema79 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3476,10 +3476,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.isStopping !== undefined){
+if(data.isRunning !== undefined){
 const _errs11 = errors;
-if(typeof data.isStopping !== "boolean"){
-validate46.errors = [{instancePath:instancePath+"/isStopping",schemaPath:"#/properties/isStopping/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data.isRunning !== "boolean"){
+validate46.errors = [{instancePath:instancePath+"/isRunning",schemaPath:"#/properties/isRunning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs11 === errors;
@@ -3488,11 +3488,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.steered !== undefined){
-let data3 = data.steered;
+if(data.isStopping !== undefined){
 const _errs13 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate46.errors = [{instancePath:instancePath+"/steered",schemaPath:"#/properties/steered/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(typeof data.isStopping !== "boolean"){
+validate46.errors = [{instancePath:instancePath+"/isStopping",schemaPath:"#/properties/isStopping/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -3501,20 +3500,33 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.asking !== undefined){
-let data4 = data.asking;
+if(data.steered !== undefined){
+let data4 = data.steered;
 const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data4)){
-var valid4 = true;
-const len0 = data4.length;
-for(let i0=0; i0<len0; i0++){
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate46.errors = [{instancePath:instancePath+"/steered",schemaPath:"#/properties/steered/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.asking !== undefined){
+let data5 = data.asking;
 const _errs17 = errors;
-if(typeof data4[i0] !== "string"){
+if(errors === _errs17){
+if(Array.isArray(data5)){
+var valid4 = true;
+const len0 = data5.length;
+for(let i0=0; i0<len0; i0++){
+const _errs19 = errors;
+if(typeof data5[i0] !== "string"){
 validate46.errors = [{instancePath:instancePath+"/asking/" + i0,schemaPath:"#/properties/asking/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid4 = _errs17 === errors;
+var valid4 = _errs19 === errors;
 if(!valid4){
 break;
 }
@@ -3525,10 +3537,11 @@ validate46.errors = [{instancePath:instancePath+"/asking",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -9446,8 +9459,9 @@ return errors === 0;
 }
 
 export const ToAgentHost = validate128;
-const schema195 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"}],"$id":"spec://export/ToAgentHost"};
+const schema195 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
 const schema217 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema218 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its beats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
 const schema196 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
 function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -10497,7 +10511,7 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end"))){
+if(!(((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit"))){
 validate128.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema195.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -10592,6 +10606,68 @@ return false;
 }
 }
 }
+else if(tag0 === "permit"){
+const _errs18 = errors;
+if(errors === _errs18){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing2;
+if((((data.type === undefined) && (missing2 = "type")) || ((data.monotonic === undefined) && (missing2 = "monotonic"))) || ((data.wall === undefined) && (missing2 = "wall"))){
+validate128.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostPermit/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data2 = data.type;
+const _errs20 = errors;
+if(typeof data2 !== "string"){
+validate128.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("permit" !== data2){
+validate128.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/type/const",keyword:"const",params:{allowedValue: "permit"},message:"must be equal to constant"}];
+return false;
+}
+var valid16 = _errs20 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.monotonic !== undefined){
+let data3 = data.monotonic;
+const _errs22 = errors;
+if(!((typeof data3 == "number") && (isFinite(data3)))){
+validate128.errors = [{instancePath:instancePath+"/monotonic",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/monotonic/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+return false;
+}
+var valid16 = _errs22 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.wall !== undefined){
+let data4 = data.wall;
+const _errs24 = errors;
+if(!((typeof data4 == "number") && (isFinite(data4)))){
+validate128.errors = [{instancePath:instancePath+"/wall",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/wall/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+return false;
+}
+var valid16 = _errs24 === errors;
+}
+else {
+var valid16 = true;
+}
+}
+}
+}
+}
+else {
+validate128.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostPermit/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+}
 else {
 validate128.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
 return false;
@@ -10614,7 +10690,7 @@ return errors === 0;
 }
 
 export const WebhookNotification = validate154;
-const schema218 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+const schema219 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;

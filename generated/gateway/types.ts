@@ -2450,6 +2450,18 @@ export interface HostOutcome {
   error?: HostError;
 }
 
+/**
+ * In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and
+ * the next after each of its beats.
+ */
+export interface HostPermit {
+  type: "permit";
+  /** Milliseconds on the monotonic clock of the machine. */
+  monotonic: number;
+  /** Unix time in milliseconds. */
+  wall: number;
+}
+
 /** The result of a call. */
 export interface HostResult {
   type: "result";
@@ -2494,6 +2506,8 @@ export interface HostedAgent {
   sessionId: SessionId;
   /** The last turn that the agent was given; null if there was none. */
   turnId: TurnId | null;
+  /** False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out. */
+  isRunning?: boolean;
   /** Whether the turn is being stopped. */
   isStopping: boolean;
   /** Number of times that users have steered the turn. */
@@ -5872,7 +5886,7 @@ export type TimeZone = string;
 export type TimeoutMinutes = number;
 
 /** Messages of a gateway to its agent host. */
-export type ToAgentHost = StartHostedAgent | HostCommand | HostCall | HostResult | HostTaken | HostCommitted | HostClient | ResumeHostedAgent | DiscardHostedAgent | EndHost;
+export type ToAgentHost = StartHostedAgent | HostCommand | HostCall | HostResult | HostTaken | HostCommitted | HostClient | ResumeHostedAgent | DiscardHostedAgent | EndHost | HostPermit;
 
 /** Price of tokens in credits. */
 export interface TokenPricing {

@@ -14,6 +14,7 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const PROGRAMS = [
   "server/serve.js",
   "server/sessions/hosting/host-entry.js",
+  "server/cluster/guard/guarded-host-entry.js",
   "identity/main.ts",
   "server/**/*.worker.ts",
   "server/agents/acp/testing/test-agent.ts",

@@ -87,6 +87,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   };
   const opening = parts.directory
     .openAll()
+    .then(() => core.cluster?.resumed)
     .then(() => parts.hosts.discardRest())
     .then(() => logged(tenants.purges.resumeAll()))
     .then(async () => {
@@ -125,6 +126,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       parts.owners.close();
       core.cluster?.adoption.stop();
       transports.announceShutdown(reason);
+      if (core.cluster !== null) await unlessFenced(core.cluster.resumed);
       await Promise.all([services.readers.close(), services.jobs.close(), tenants.purges.close()]);
       await Promise.all([services.integrations.service.close(), services.integrations.repositories.close()]);
       const ending = (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);

@@ -63,7 +63,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     metrics,
     log,
   }).catch(startupFailed);
-  endOnSignals(app, log, cluster !== null);
+  endOnSignals(app, log);
   await recordProcess(config.dataDir).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
@@ -129,7 +129,7 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 
-function endOnSignals(app: App, log: Logger, isCluster: boolean): void {
+function endOnSignals(app: App, log: Logger): void {
   let ending = false;
   const end = async (signal?: NodeJS.Signals) => {
     // A second signal forces an immediate exit.
@@ -138,7 +138,6 @@ function endOnSignals(app: App, log: Logger, isCluster: boolean): void {
     const isRestart = signal === "SIGUSR2";
     const exit = isRestart ? startAgain : () => process.exit(0);
     log.info({ signal }, isRestart ? "restarting" : "shutting down");
-    if (isRestart && isCluster) log.warn("running turns end, because agents do not outlive a gateway of a cluster; drain it to keep them");
     setTimeout(exit, LIMITS.shutdownTime - SHUTDOWN_MARGIN_MS).unref();
     const reason = isRestart ? "The gateway restarts." : "The gateway shuts down.";
     await app.close(reason, isRestart).catch((error: unknown) => log.error({ error }, "shutdown failed"));

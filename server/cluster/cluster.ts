@@ -17,6 +17,7 @@ import { ClusterQueue } from "./claims/cluster-queue.ts";
 import type { Database } from "./database/database.ts";
 import { watchDisk } from "./disk/watch-disk.ts";
 import type { Fence } from "./fence.ts";
+import type { GuardedHosts } from "./guard/guarded-hosts.ts";
 import { Counters } from "./limits/counters.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
 import { askOthersWhileSilent } from "./membership/ask-others.ts";
@@ -27,6 +28,7 @@ import type { PeerServer } from "./peers/peer-server.ts";
 import { moveSessions } from "./sessions/session-moves.ts";
 import { SessionOwnership } from "./sessions/session-ownership.ts";
 import type { SharedStorage } from "./shared-storage.ts";
+import type { Inheritance } from "./succession.ts";
 
 /** The parts that `openCluster` has started. */
 export interface ClusterParts {
@@ -37,6 +39,7 @@ export interface ClusterParts {
   readonly membership: Membership;
   readonly peerServer: PeerServer;
   readonly storage: SharedStorage;
+  readonly inheritance: Inheritance;
   /** Releases the lock of the data folder. */
   readonly unlock: () => void;
   readonly log: Logger;
@@ -67,6 +70,7 @@ export class Cluster implements Gateways {
   readonly claims: Claims;
   readonly adoption: Adoption;
   readonly sessions: SessionOwnership;
+  readonly hosts: GuardedHosts;
   readonly #parts: ClusterParts;
   readonly #calls: PeerCalls;
   readonly #snapshots: Snapshots;
@@ -77,6 +81,7 @@ export class Cluster implements Gateways {
   #isDraining = false;
   readonly #beforeLeaving: (() => Promise<void>)[] = [];
   #isClosed = false;
+  #resumed = Promise.resolve();
 
   constructor(parts: ClusterParts) {
     const { id, database, fence, membership, peerServer, storage, log } = parts;
@@ -91,9 +96,10 @@ export class Cluster implements Gateways {
     this.storage = storage;
     this.changes = changes;
     this.logs = storage.logs;
-    this.claims = new Claims(id, database, fence);
+    this.hosts = parts.inheritance.hosts;
+    this.claims = new Claims(id, database, fence, parts.inheritance.claims);
     this.adoption = new Adoption(database, this.claims, log);
-    this.sessions = new SessionOwnership(this.claims, storage);
+    this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#snapshots = new Snapshots({ database, changes, copies, local });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
@@ -120,6 +126,12 @@ export class Cluster implements Gateways {
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
     void this.adoption.start();
+    this.#resumed = this.adoption.resume(this.#parts.inheritance.claims);
+  }
+
+  /** After `start`: resolves when the sessions are loaded whose agents this gateway has inherited. */
+  get resumed(): Promise<void> {
+    return this.#resumed;
   }
 
   /** Calls a listener when this gateway must end its agents and exit: others may have its sessions. */
@@ -249,14 +261,19 @@ export class Cluster implements Gateways {
     while ((await this.#snapshots.trim()) < position) await sleep(COMPACT_MS);
   }
 
-  /** Leaves the cluster. Other gateways take over what this one still owns. Call it when no agent is left, before storage is closed. */
+  /**
+   * Leaves the cluster. Other gateways take over what this one still owns: at once, or, if it has handed over agent hosts, unless its
+   * successor starts in time. Call it when no other agent is left, before storage is closed.
+   */
   async leave(): Promise<void> {
     this.adoption.stop();
     this.#isClosed = true;
     await Promise.all(this.#beforeLeaving.map((listener) => listener()));
+    if (!this.hosts.areHandedOver) await this.hosts.end();
     this.changes.close();
     this.fence.disarm();
-    await this.membership.leave();
+    if (this.hosts.areHandedOver) this.membership.awaitSuccessor();
+    else await this.membership.leave();
     this.#disconnect();
     this.#parts.unlock();
   }

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { StorageError } from "../../log/storage-error.ts";
@@ -11,7 +11,6 @@ import { Layout } from "../storage/layout.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import { startStorage } from "../storage/start-storage.ts";
 import type { FaultListener } from "../storage/thread-client.ts";
-import { nullIfMissing } from "../workspace/workspace-path.ts";
 import { migrateCopies } from "./changes/migrate-copies.ts";
 import { loadSnapshot } from "./changes/snapshots.ts";
 import { Cluster } from "./cluster.ts";
@@ -19,10 +18,10 @@ import { Database } from "./database/database.ts";
 import { migrate } from "./database/schema.ts";
 import { Fence } from "./fence.ts";
 import { checkFilesFolder } from "./files-folder.ts";
-import { killProcessesOf } from "./guard/guarded-processes.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { SharedStorage } from "./shared-storage.ts";
+import { succeedFormer } from "./succession.ts";
 
 export interface OpenClusterOptions {
   readonly config: ClusterConfig;
@@ -64,7 +63,9 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     undo.push(() => membership.leave());
     // From now on, no change that this gateway needs is removed.
     await membership.join();
-    await succeedFormer(membership, join(dataDir, "gateway-id"), id);
+    const inheritance = await succeedFormer({ id, config, dataDir, query: database.query, membership });
+    fence.onClose(() => void inheritance.hosts.end());
+    undo.push(() => inheritance.hosts.end());
 
     const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id } });
     await removeTree(layout.root);
@@ -77,7 +78,7 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     await storage.copies.restore(snapshot.state ?? storage.copies.state);
     await storage.changes.follow(snapshot.number);
     await migrateCopies(storage, OWN_SCHEMA);
-    return new Cluster({ id, config, database, fence, membership, peerServer, storage, unlock, log });
+    return new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, log });
   } catch (error) {
     for (const step of undo.reverse()) await step();
     throw error;
@@ -88,15 +89,4 @@ function withMistake(error: Error): never {
   throw MISTAKE.test(error.message)
     ? new StorageError("failed", `PostgreSQL cannot be used: ${error.message}. Check DATABASE_URL.`)
     : error;
-}
-
-/** Declares the last gateway of this data folder gone without waiting: the lock of the folder proves that its process has ended. */
-async function succeedFormer(membership: Membership, path: string, id: string): Promise<void> {
-  const former = await readFile(path, "utf8").catch(nullIfMissing);
-  if (former !== null) {
-    // Its guard may have been killed with it.
-    killProcessesOf(former.trim());
-    await membership.succeed(former.trim());
-  }
-  await writeFile(path, `${id}\n`);
 }

@@ -60,8 +60,7 @@ export class SessionBuilder {
     isNew: boolean,
   ): SessionRuntime {
     const { storage, catalogue, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
-    // In a cluster, agents end with their gateway, because another one takes its sessions over.
-    const entry = storage.layout.hasCopies ? null : catalogue.outliving(record.agentType);
+    const entry = catalogue.outliving(record.agentType);
     const warn = (message: string, error: unknown) => this.#options.warn(tenantId, record.id, message, error);
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns });
     const runtime = new SessionRuntime({

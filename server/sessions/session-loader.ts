@@ -60,9 +60,13 @@ export class SessionLoader {
     const { hosts } = this.#options;
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && runtime.outlivesGateway;
-    if (!canContinue) hosts.discard(sessionId);
+    if (!canContinue) {
+      if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
+      hosts.discard(sessionId);
+    }
     const former = hosts.take(sessionId);
-    if (former !== null || (canContinue && status === "activating")) {
+    // In a cluster, an agent on another machine may have received the prompt.
+    if (former !== null || (owners === undefined && canContinue && status === "activating")) {
       const turn = open === null ? null : { ...(await readRunningTurn(query)), ...open, requests: open.requests as PendingRequest[] };
       await runtime.continue(former, turn);
     } else {

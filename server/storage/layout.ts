@@ -80,9 +80,9 @@ export class Layout {
     return join(this.files, "encryption-keys");
   }
 
-  /** Port and secret of the proxy by which git reaches GitHub. */
+  /** Port and secret of the proxy by which git reaches GitHub. It is beside the copies, because agents may outlive them. */
   get gitProxy(): string {
-    return join(this.root, "git-proxy");
+    return join(this.root, this.hasCopies ? ".." : "", "git-proxy");
   }
 
   /** Folder for uploads that this gateway is receiving. */

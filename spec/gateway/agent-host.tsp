@@ -87,6 +87,9 @@ model HostedAgent {
   /** The last turn that the agent was given; null if there was none. */
   turnId: TurnId | null;
 
+  /** False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out. */
+  isRunning?: boolean;
+
   /** Whether the turn is being stopped. */
   isStopping: boolean;
 
@@ -235,6 +238,20 @@ model EndHost {
   type: "end";
 }
 
+/**
+ * In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and
+ * the next after each of its beats.
+ */
+model HostPermit {
+  type: "permit";
+
+  /** Milliseconds on the monotonic clock of the machine. */
+  monotonic: float64;
+
+  /** Unix time in milliseconds. */
+  wall: float64;
+}
+
 /** Messages of a gateway to its agent host. */
 @published
 union ToAgentHost {
@@ -248,4 +265,5 @@ union ToAgentHost {
   resume: ResumeHostedAgent,
   discard: DiscardHostedAgent,
   end: EndHost,
+  permit: HostPermit,
 }

@@ -32,7 +32,7 @@ export async function openInstance(
   const fingerprint = createHash("sha256").update(identity).digest("hex").slice(0, FINGERPRINT_LENGTH);
   const stored = await readStoredInstance(memory);
   if (stored?.fingerprint === fingerprint && (await client.isAlive(stored.instanceId, signal))) return { ...stored, isNew: false };
-  await records.deleteFormer?.(sessionId);
+  await records.deleteFormer(sessionId);
   const instanceId = await client.createInstance({ deploymentId, config, secrets }, signal);
   await records.add(sessionId, instanceId);
   const created = { instanceId, fingerprint, files: [] };

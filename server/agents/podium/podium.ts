@@ -7,8 +7,7 @@ import { PodiumClient } from "./podium-client.ts";
 /** Part of `Podium` that agents use. */
 export interface PodiumAccess {
   readonly client: PodiumClient;
-  /** Agent hosts, which only a single gateway has, need no `deleteFormer`. */
-  readonly records: Pick<InstanceRecords, "add" | "release" | "releaseSession"> & Partial<Pick<InstanceRecords, "deleteFormer">>;
+  readonly records: Pick<InstanceRecords, "add" | "release" | "releaseSession" | "deleteFormer">;
 }
 
 /** The Podium that runs agents for this gateway. */

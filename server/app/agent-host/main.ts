@@ -1,9 +1,11 @@
-import { keptSocket } from "../../sessions/hosting/agent-hosts.ts";
 import { runHost } from "../../sessions/hosting/host-process.ts";
+import { keptSocket } from "../../sessions/hosting/host-sockets.ts";
 import { EXIT_FAILURE } from "../bootstrap.ts";
 
 if (process.env["DATABASE_URL"]) {
-  process.stderr.write("A cluster has no agent hosts: agents end with their gateway. Do not run this command with DATABASE_URL.\n");
+  process.stderr.write(
+    "A gateway of a cluster starts its agent hosts itself, because it must be able to kill them. Do not run this command with DATABASE_URL.\n",
+  );
   process.exit(EXIT_FAILURE);
 }
 // `diminuendo` has checked the arguments, and has set DATA_DIR.

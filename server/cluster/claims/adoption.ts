@@ -54,6 +54,15 @@ export class Adoption {
     });
   }
 
+  /** Continues what this gateway has inherited, also if it adopts nothing more. Never rejects. */
+  async resume(claims: readonly Claim[]): Promise<void> {
+    const resume = (claim: Claim) =>
+      this.#adopt(claim).catch((error: unknown) => {
+        if (this.#isOn) this.#log.warn({ ...claim, error }, "continuing after a restart failed");
+      });
+    for (let at = 0; at < claims.length; at += AT_ONCE) await Promise.all(claims.slice(at, at + AT_ONCE).map(resume));
+  }
+
   /** Removes the claims that no gateway adopts. */
   async removeLapsed(): Promise<void> {
     if (this.#isOn) await this.#database.query(LAPSE, [[...this.#resumers.keys()]]);

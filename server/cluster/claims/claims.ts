@@ -49,7 +49,9 @@ export class Claims {
   readonly #queue = new SerialQueue();
   #serial = 0;
 
-  constructor(id: string, database: Database, fence: Fence) {
+  /** @param inherited see `SUCCEED` */
+  constructor(id: string, database: Database, fence: Fence, inherited: readonly Claim[] = []) {
+    for (const { key, tenantId } of inherited) this.#owned.set(key, { serial: 0, tenantId });
     this.#id = id;
     this.#database = database;
     this.#fence = fence;

@@ -46,7 +46,7 @@ export class ClusterDrain {
   /** Resolves when no work is left. */
   async finish(doors: Doors): Promise<void> {
     const { cluster, directory, delayMs, log } = this.#options;
-    await Promise.all([cluster.announceDrain(), delay(delayMs)]);
+    await Promise.all([cluster.announceDrain(), delay(delayMs), cluster.resumed]);
     const services = cluster.beginDrain().catch((error: unknown) => log.warn({ error }, "draining a service failed"));
     // The last gateway keeps its clients: they could neither answer a question nor see the end of a turn elsewhere.
     while (cluster.successors().length === 0) {

@@ -10,6 +10,7 @@ import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { writeWorkspaceFile } from "../../workspace/workspace.ts";
 import { stateOf, untilAll } from "../testing/process-states.ts";
 import { AgentGuard, type AgentGuardOptions } from "./agent-guard.ts";
+import { killProcessesOf, MARKER } from "./guarded-processes.ts";
 
 const HOUR = 3_600_000;
 /** Prints the IDs of a child in its group, one that has left group and parent, and one that has left group and environment. */
@@ -73,6 +74,18 @@ describe.runIf(process.platform === "linux")("the guard of agents", () => {
     confirm();
     await Promise.all(waiting);
     expect((await readdir(workspace)).sort()).toEqual(["started", "written"]);
+  });
+
+  test("is not needed to kill the processes below a marker, also one that has lost parent and environment", async () => {
+    const marker = randomUUID();
+    const env = { ...minimalEnvironment(process.env), [MARKER]: `${marker}/agents` };
+    const group = spawn("(env -i sleep 100 & echo $!); echo; exec sleep 100", { env, shell: true, detached: true });
+    const pids = [group.pid as number];
+    for await (const line of createInterface({ input: group.stdout })) if (line === "" || pids.push(Number(line)) > 2) break;
+    killProcessesOf(marker.slice(0, -1));
+    expect(await Promise.all(pids.map(stateOf))).toEqual(["running", "running"]);
+    killProcessesOf(marker);
+    await untilAll(pids, "ended");
   });
 
   test.each(["SIGKILL", "SIGSTOP"])("replaces its process after %s, and holds the agents meanwhile", async (signal) => {

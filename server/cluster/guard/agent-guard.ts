@@ -6,7 +6,7 @@ import { KeptProcess } from "../../foundation/kept-process.ts";
 import { startResponseTimeout } from "../../foundation/response-timeout.ts";
 import type { WorkGuard } from "../../foundation/work-guard.ts";
 import type { Logger } from "../../observability/logger.ts";
-import { deadlineAt, type FromGuard, type GuardSettings, hasPassed, PAST, type ToGuard } from "./guard-protocol.ts";
+import { type Deadline, deadlineAt, type FromGuard, type GuardSettings, hasPassed, PAST, type ToGuard } from "./guard-protocol.ts";
 import { GuardedProcesses, MARKER } from "./guarded-processes.ts";
 
 const PROGRAM = fileURLToPath(new URL("./guard-entry.js", import.meta.url));
@@ -15,7 +15,7 @@ const START_MS = 30_000;
 const LONGEST_CHECK_MS = 100;
 
 export interface AgentGuardOptions {
-  /** ID of the gateway. It marks the processes. */
+  /** ID of the gateway, or of the agent host. It marks the processes. */
   readonly id: string;
   /** Time after a confirmed beat before which no other gateway takes over, in ms. */
   readonly takeoverMs: number;
@@ -66,7 +66,12 @@ export class AgentGuard implements WorkGuard {
 
   /** Lets work run until a time of `performance.now()`. Call it after each confirmed beat. */
   permit(until: number): void {
-    this.#until = deadlineAt(until);
+    this.permitUntil(deadlineAt(until));
+  }
+
+  /** Like `permit`, for a time that another process has determined. */
+  permitUntil(until: Deadline): void {
+    this.#until = until;
     const child = this.#kept?.child ?? null;
     if (child !== null) this.#sendPermit(child);
     this.#wake();

@@ -1,8 +1,9 @@
 import { installWorkGuard } from "../../foundation/work-guard.ts";
 import type { Logger } from "../../observability/logger.ts";
 import type { Cluster } from "../cluster.ts";
+import { ENDED_LINEAGE } from "../membership/statements.ts";
 import { AgentGuard } from "./agent-guard.ts";
-import { killProcessesOf } from "./guarded-processes.ts";
+import { hostMarker, killProcessesOf } from "./guarded-processes.ts";
 
 /** Ties all work for sessions in this process to the gateway's membership. Call it before any session is loaded. */
 export function guardAgents(cluster: Cluster, log: Logger): void {
@@ -13,6 +14,16 @@ export function guardAgents(cluster: Cluster, log: Logger): void {
   membership.onConfirmed(() => guard.permit(membership.worksUntil));
   // A gateway on the same machine may have been killed together with its guard.
   cluster.onGone(killProcessesOf);
+  cluster.onGone((gone) => {
+    killHostsOf(cluster, gone).catch((error: unknown) => {
+      if (!cluster.hasLeft) log.warn({ gateway: gone, error }, "looking for the agent hosts of a gateway failed");
+    });
+  });
   cluster.onFenced(() => void guard.end());
   cluster.onLeaving(() => guard.end());
+}
+
+/** Kills the agent hosts that a gateway has left on this machine, unless another one has inherited them. */
+async function killHostsOf({ database }: Cluster, gone: string): Promise<void> {
+  for (const { lineage } of await database.query<{ lineage: string }>(ENDED_LINEAGE, [gone])) killProcessesOf(hostMarker(lineage));
 }

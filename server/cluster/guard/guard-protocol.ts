@@ -25,6 +25,12 @@ export interface GuardSettings {
   readonly killAfterMs: number;
 }
 
+/** Settings for the guard of an agent host, passed as an argument of the host in JSON. See `AgentGuardOptions`. */
+export interface HostGuardSettings {
+  readonly id: string;
+  readonly takeoverMs: number;
+}
+
 export const PAST: Deadline = { monotonic: 0, wall: 0 };
 
 const monotonicNow = () => Number(process.hrtime.bigint()) / 1e6;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { statFields } from "../../agents/process/process-table.ts";
 
-/** Environment variable that identifies the gateway for which a process works. */
+/** Environment variable that identifies the gateway or agent host for which a process works. A value includes those below it, as a path does. */
 export const MARKER = "DIMINUENDO_GUARD";
 /** Maximum number of searches. A process that is forked during one search is found by the next. */
 const ROUNDS = 10;
@@ -50,18 +50,25 @@ export class GuardedProcesses {
 
   #find(): Set<number> {
     const all = processTable();
-    const roots = all.filter(({ id, session }) => this.groups.has(session) || read(id, "environ").split("\0").includes(this.#marker));
+    const isMarker = (variable: string) => variable === this.#marker || variable.startsWith(`${this.#marker}/`);
+    const roots = all.filter(({ id, session }) => this.groups.has(session) || read(id, "environ").split("\0").some(isMarker));
     const found = new Set(roots.map(({ id }) => id));
     const children = Map.groupBy(all, ({ parent }) => parent);
-    // The loop also visits the IDs that it adds.
-    for (const id of found) for (const child of children.get(id) ?? []) found.add(child.id);
+    const members = Map.groupBy(all, ({ session }) => session);
+    // The loop also visits the IDs that it adds. Only descendants of a process can be in its session.
+    for (const id of found) for (const below of [...(children.get(id) ?? []), ...(members.get(id) ?? [])]) found.add(below.id);
     return found;
   }
 }
 
-/** Kills what a gateway that is gone has left on this machine. */
-export function killProcessesOf(gatewayId: string): void {
-  new GuardedProcesses(gatewayId).kill();
+/** Returns the marker of an agent host by the name of its socket; without a name, that of all hosts of a lineage of gateways. */
+export function hostMarker(lineage: string, name?: string): string {
+  return name === undefined ? `hosts/${lineage}` : `hosts/${lineage}/${name}`;
+}
+
+/** Kills what a gateway or an agent host has on this machine. @param marker ID of the gateway, or a `hostMarker` */
+export function killProcessesOf(marker: string): void {
+  new GuardedProcesses(marker).kill();
 }
 
 /** Lists all processes. Each guarded group has a session of the same ID, which also contains the jobs of its shells. */

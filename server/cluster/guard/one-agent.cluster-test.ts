@@ -13,37 +13,62 @@ import { stateOf, untilAll } from "../testing/process-states.ts";
 import { type ClusterGateway, startTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 
 const PROGRAM = fileURLToPath(new URL("../testing/ticking-agent.js", import.meta.url));
-const AGENTS = { ticking: { runtime: "acp" as const, command: process.execPath, args: [PROGRAM] } };
+const SCRIPTED = fileURLToPath(new URL("../../../conformance/agent/main.ts", import.meta.url));
+const TICKING = { runtime: "acp" as const, command: process.execPath, args: [PROGRAM] };
+const AGENTS = {
+  inside: { ...TICKING, outlivesGateway: false },
+  hosted: TICKING,
+  /** Its entry changes during a restart. */
+  demoted: TICKING,
+  scripted: { ...TICKING, args: [SCRIPTED] },
+};
 const PATIENCE = { timeout: 60_000, interval: 50 };
 const EXIT_FENCED = 75;
 
-/** A gateway whose agent works. */
+/** A session whose agent works. */
+interface Work {
+  readonly sessionId: string;
+  /** IDs of the agent's processes. */
+  readonly pids: number[];
+}
+
+/** A gateway with one agent of its own, and one in its agent host. */
 interface Victim {
+  readonly cluster: TestCluster;
   readonly gateway: GatewayProcess;
+  readonly agentsFile: string;
   /** Between the gateway and its database. */
   readonly proxy: CuttingProxy;
-  /** IDs of the agent's processes. */
+  readonly inside: Work;
+  readonly hosted: Work;
+  /** IDs of the processes of both agents. */
   readonly pids: number[];
 }
 
 interface Fault {
   begin(victim: Victim): Promise<unknown>;
-  /** Called when the next agent works. */
+  /** Called when the next agents work. */
   end?(victim: Victim): Promise<void>;
 }
 
 const FAULTS: Record<string, Fault> = {
-  killed: { begin: ({ gateway }) => gateway.kill() },
+  "killed and started too late": {
+    begin: ({ gateway }) => gateway.kill(),
+    async end({ cluster, gateway, agentsFile, hosted }) {
+      expect(await statesOf(hosted.pids)).toEqual(["held", "held"]);
+      await cluster.spawn({ AGENTS_FILE: agentsFile }, { dataDir: gateway.dataDir });
+    },
+  },
   frozen: {
     begin: async ({ gateway }) => process.kill(gateway.pid, "SIGSTOP"),
     async end({ gateway, pids }) {
-      expect(await Promise.all(pids.map(stateOf))).toEqual(["held", "held"]);
+      expect(await statesOf(pids)).toEqual(["held", "held", "held", "held"]);
       expect(await gateway.end("SIGCONT")).toBe(EXIT_FENCED);
     },
   },
   "cut off": {
     async begin({ proxy, pids }) {
-      // Without another gateway nobody takes over, so the agent continues.
+      // Without another gateway nobody takes over, so the agents continue.
       proxy.cut();
       await untilAll(pids, "held");
       proxy.restore();
@@ -59,6 +84,17 @@ const FAULTS: Record<string, Fault> = {
   },
 };
 
+const statesOf = (pids: readonly number[]) => Promise.all(pids.map(stateOf));
+
+/** Returns the ID of the child of a process whose command line contains a text. */
+async function childOf(pid: number, text: string): Promise<number> {
+  const children = (await readFile(`/proc/${pid}/task/${pid}/children`, "utf8")).trim().split(" ");
+  const commands = await Promise.all(children.map((child) => readFile(`/proc/${child}/cmdline`, "utf8").catch(() => "")));
+  const found = children[commands.findIndex((command) => command.includes(text))];
+  if (found === undefined) throw new Error(`The process has no child with ${text}.`);
+  return Number(found);
+}
+
 /** Returns the lines that the agents of a session have written. */
 async function ticksOf({ filesDir }: TestCluster, sessionId: string): Promise<{ agent: number; pid: number }[]> {
   const text = await readFile(join(filesDir, "sessions", sessionId, "workspace", "ticks"), "utf8").catch(() => "");
@@ -72,17 +108,23 @@ async function writers(cluster: TestCluster, sessionId: string, count: number): 
   return read();
 }
 
-/** Starts a gateway as a process, and a turn on it. */
-async function startVictim(cluster: TestCluster, takeoverMs: number): Promise<Victim & { sessionId: string }> {
+async function startWork(cluster: TestCluster, gateway: GatewayProcess, agentType: keyof typeof AGENTS): Promise<Work> {
+  const client = await TestClient.connect(gateway.url);
+  const sessionId = await client.createSession(agentType);
+  await client.request({ type: "run_turn", sessionId, text: "work" }, "ack");
+  return { sessionId, pids: await writers(cluster, sessionId, 2) };
+}
+
+/** Starts a cluster, a gateway as a process, and turns on it. */
+async function startVictim(takeoverMs: number): Promise<Victim> {
+  const cluster = await startTestCluster();
   const agentsFile = join(await temporaryFolder(), "agents.json");
   await writeFile(agentsFile, JSON.stringify(AGENTS));
   const proxy = await startCuttingProxy(cluster.databaseUrl);
   onTestFinished(() => proxy.close());
   const gateway = await cluster.spawn({ AGENTS_FILE: agentsFile, DATABASE_URL: proxy.url, TAKEOVER_TIME: String(takeoverMs) });
-  const client = await TestClient.connect(gateway.url);
-  const sessionId = await client.createSession("ticking");
-  await client.request({ type: "run_turn", sessionId, text: "work" }, "ack");
-  return { gateway, proxy, sessionId, pids: await writers(cluster, sessionId, 2) };
+  const [inside, hosted] = await Promise.all([startWork(cluster, gateway, "inside"), startWork(cluster, gateway, "hosted")]);
+  return { cluster, gateway, agentsFile, proxy, inside, hosted, pids: [...inside.pids, ...hosted.pids] };
 }
 
 /** Waits until a gateway has taken a session over, and starts a turn. */
@@ -96,49 +138,85 @@ async function continueOn(next: ClusterGateway, sessionId: string, text: string)
   return client;
 }
 
-/** Returns the agents of a session in the order in which they have written, across a fault of the first one's gateway. */
-async function agentsAcross(fault: Fault): Promise<number[]> {
-  const cluster = await startTestCluster();
-  const victim = await startVictim(cluster, 2400);
-  const { sessionId, pids } = victim;
+/** Counts how often the writing agent of each session has changed, across a fault of its first gateway. */
+async function changesAcross(fault: Fault): Promise<number[]> {
+  const victim = await startVictim(2400);
+  const { cluster, inside, hosted, pids } = victim;
+  const sessionIds = [inside.sessionId, hosted.sessionId];
   await fault.begin(victim);
   // Started only now, so that a busy machine causes no earlier takeover.
-  await continueOn(await cluster.start({ catalogue: new AgentCatalogue(AGENTS) }), sessionId, "go on");
-  await writers(cluster, sessionId, 4);
+  const next = await cluster.start({ catalogue: new AgentCatalogue(AGENTS) });
+  await Promise.all(sessionIds.map((id) => continueOn(next, id, "go on").then(() => writers(cluster, id, 4))));
   await fault.end?.(victim);
   await untilAll(pids, "ended");
-  const agents = (await ticksOf(cluster, sessionId)).map(({ agent }) => agent);
-  return agents.filter((agent, index) => agent !== agents[index - 1]);
+  const ticks = await Promise.all(sessionIds.map((id) => ticksOf(cluster, id)));
+  return ticks.map((lines) => lines.filter(({ agent }, index) => index > 0 && agent !== lines[index - 1]?.agent).length);
 }
 
 const onLinux = test.runIf(process.platform === "linux");
 
 onLinux("no agent writes after its successor has begun, whether its gateway is killed, frozen or cut off from the database", async () => {
   // At the same time, because most of it is waiting.
-  const counts = await Promise.all(Object.entries(FAULTS).map(async ([name, fault]) => [name, (await agentsAcross(fault)).length]));
-  expect(Object.fromEntries(counts)).toEqual({ killed: 2, frozen: 2, "cut off": 2 });
+  const counts = await Promise.all(Object.entries(FAULTS).map(async ([name, fault]) => [name, await changesAcross(fault)]));
+  expect(Object.fromEntries(counts)).toEqual({ "killed and started too late": [1, 1], frozen: [1, 1], "cut off": [1, 1] });
 });
 
-onLinux("a restart ends the agents; those of a gateway that was killed with its guard are ended by the next one", async () => {
-  const cluster = await startTestCluster();
-  const { gateway, sessionId, pids } = await startVictim(cluster, 600_000);
+onLinux("a gateway that restarts in time continues the turns in its agent host, and ends all other agents", async () => {
+  const { cluster, gateway, agentsFile, inside, hosted } = await startVictim(600_000);
+  const [other, demoted] = await Promise.all([
+    cluster.start({ catalogue: new AgentCatalogue(AGENTS) }),
+    startWork(cluster, gateway, "demoted"),
+  ]);
+  const first = await TestClient.connect(gateway.url);
+  const sessionId = await first.createSession("scripted");
+  const words = Array.from({ length: 100 }, (_, index) => index).join(" ");
+  await first.join(sessionId, { afterSeq: 0 });
+  const { turnId = "" } = await first.request({ type: "run_turn", sessionId, text: `words 10 ${words}\npermission Edit` }, "ack");
+  await first.next("text_delta");
+
+  await writeFile(agentsFile, JSON.stringify({ ...AGENTS, demoted: AGENTS.inside }));
   await gateway.replace();
-  expect(await Promise.all(pids.map(stateOf))).toEqual(["ended", "ended"]);
-  expect(gateway.output.join("\n")).toContain("agents do not outlive a gateway of a cluster");
+  expect(await statesOf(inside.pids)).toEqual(["ended", "ended"]);
+  await untilAll(demoted.pids, "ended");
+  const second = await TestClient.connect(gateway.url);
+  await second.join(sessionId, { afterSeq: 0 });
+  const { requestId } = await second.next("permission_requested");
 
-  await (await TestClient.connect(gateway.url)).request({ type: "run_turn", sessionId, text: "again" }, "ack");
-  const next = (await writers(cluster, sessionId, 4)).slice(2);
-  const children = (await readFile(`/proc/${gateway.pid}/task/${gateway.pid}/children`, "utf8")).trim().split(" ");
-  const commands = await Promise.all(children.map((child) => readFile(`/proc/${child}/cmdline`, "utf8").catch(() => "")));
-  const guard = Number(children[commands.findIndex((command) => command.includes("guard-entry"))]);
-  process.kill(gateway.pid, "SIGSTOP");
-  await untilAll([gateway.pid], "held");
-  process.kill(guard, "SIGKILL");
   await gateway.kill();
-  expect(await Promise.all(next.map(stateOf))).toEqual(["running", "running"]);
   await gateway.restart();
-  await untilAll(next, "ended");
+  const third = await other.connect();
+  await third.join(sessionId, { afterSeq: 0 });
+  third.send({ type: "answer_question", sessionId, requestId, optionId: "yes" });
+  const finalText = `${words}${JSON.stringify({ outcome: { outcome: "selected", optionId: "yes" } })}`;
+  expect(await third.turnEnd(turnId)).toMatchObject({ type: "turn_complete", finalText });
+  const log = third.eventsOf(sessionId);
+  expect(log.map((event) => (event.type === "text_delta" ? event.text : "")).join("")).toBe(finalText);
+  for (const earlier of [first.eventsOf(sessionId), second.eventsOf(sessionId)]) expect(log.slice(0, earlier.length)).toEqual(earlier);
+  await untilAll(hosted.pids, "running");
+  expect(await writers(cluster, hosted.sessionId, 2)).toEqual(hosted.pids);
+
+  expect(await gateway.end("SIGTERM")).toBe(0);
+  expect(await statesOf(hosted.pids)).toEqual(["ended", "ended"]);
 });
+
+onLinux.each(["the next gateway on its folder", "another gateway on its machine"])(
+  "agents whose gateway was killed with its agent host and both guards are ended by %s",
+  async (ender) => {
+    const { cluster, gateway, pids } = await startVictim(600_000);
+    const isRestarted = ender.includes("folder");
+    if (!isRestarted) await cluster.spawn();
+    const host = await childOf(gateway.pid, "host-entry");
+    const guards = await Promise.all([gateway.pid, host].map((pid) => childOf(pid, "guard-entry")));
+    const all = [...guards, host, gateway.pid];
+    for (const pid of all.toReversed()) process.kill(pid, "SIGSTOP");
+    await untilAll(all, "held");
+    for (const pid of all) process.kill(pid, "SIGKILL");
+    await gateway.ended();
+    expect(await statesOf(pids)).toEqual(["running", "running", "running", "running"]);
+    await (isRestarted ? gateway.restart() : cluster.declareGone(gateway));
+    await untilAll(pids, "ended");
+  },
+);
 
 test("the gateway that takes over receives the files of the instance on Podium, and deletes it before it starts another", async () => {
   const [cluster, coordinator] = await Promise.all([startTestCluster(), MockCoordinator.start()]);

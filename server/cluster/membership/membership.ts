@@ -2,7 +2,7 @@ import type { Peer } from "../../foundation/gateways.ts";
 import type { Logger } from "../../observability/logger.ts";
 import { Database } from "../database/database.ts";
 import type { Fence } from "../fence.ts";
-import { BEAT, DECLARE_GONE, DISCONNECT, JOIN } from "./statements.ts";
+import { BEAT, DECLARE_GONE, DISCONNECT, JOIN, SUCCEED } from "./statements.ts";
 import { answered, answerTime, type Beat, beatInterval, startWatch, worksUntil } from "./watch.ts";
 
 /** A gateway that is not gone. */
@@ -104,11 +104,15 @@ export class Membership {
     await this.#beatOnce();
   }
 
-  /** Declares the gateway gone that has used this data folder on this host before. Call it only if its process has ended. */
-  async succeed(formerId: string): Promise<void> {
+  /**
+   * Declares the gateway gone that has used this data folder on this host before. Call it only if its process has ended.
+   *
+   * @param keys of its claims that this gateway inherits, unless it is gone already
+   */
+  async succeed(formerId: string, keys: readonly string[]): Promise<void> {
     const { self } = this.#options;
     if (!this.#members.some(({ id, address }) => id === formerId && isSameHost(address, self.address))) return;
-    await this.#database.query(DECLARE_GONE, [formerId, null, self.id]);
+    await this.#database.query(SUCCEED, [self.id, formerId, keys]);
     await this.refresh();
   }
 
@@ -120,6 +124,11 @@ export class Membership {
     await this.#database
       .once(DECLARE_GONE, [self.id, null, null])
       .catch((error: unknown) => log.warn({ error }, "leaving the cluster failed"));
+    this.#stop();
+  }
+
+  /** Beats no more. The next gateway on this data folder has the takeover time to succeed this one. */
+  awaitSuccessor(): void {
     this.#stop();
   }
 

@@ -55,6 +55,16 @@ export function answerTime(takeoverMs: number): number {
   return takeoverMs / 3;
 }
 
+/**
+ * Whether a gateway may let the agents in a host of its predecessor work again. A permit counts for the whole host.
+ *
+ * @param inherited sessions whose claims have passed from the predecessor to this gateway, without another owner in between
+ */
+export function mayContinue(agents: readonly { sessionId: string; isRunning?: boolean }[], inherited: ReadonlySet<string>): boolean {
+  const others = agents.filter(({ sessionId }) => !inherited.has(sessionId));
+  return others.length < agents.length && others.every(({ isRunning }) => isRunning === false);
+}
+
 export function startWatch(now: number): Watch {
   return { answeredAt: now, seen: new Map() };
 }

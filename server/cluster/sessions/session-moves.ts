@@ -16,7 +16,10 @@ export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate
     const sessionId = sessionOf(claim);
     await cluster.sync();
     // A tenant that is resumed continues its sessions.
-    if (!gate.isActive(claim.tenantId)) return cluster.release(claim.key);
+    if (!gate.isActive(claim.tenantId)) {
+      if (await cluster.sessions.endInherited(sessionId)) await cluster.release(claim.key);
+      return;
+    }
     try {
       await directory.find(claim.tenantId, sessionId);
     } catch (error) {

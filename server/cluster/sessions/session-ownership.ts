@@ -4,6 +4,7 @@ import type { SessionRow } from "../../sessions/session-record.ts";
 import type { HydratedSession } from "../../storage/log-applier.ts";
 import { EMPTY_TOTALS } from "../../storage/session-totals.ts";
 import type { Claims } from "../claims/claims.ts";
+import type { GuardedHosts } from "../guard/guarded-hosts.ts";
 import { SessionTally } from "../logs/session-tally.ts";
 import type { SharedStorage } from "../shared-storage.ts";
 
@@ -22,8 +23,10 @@ export function sessionOf({ key }: Pick<Claim, "key">): string {
 export class SessionOwnership implements SessionOwners {
   readonly #claims: Claims;
   readonly #storage: SharedStorage;
+  readonly #hosts: GuardedHosts;
 
-  constructor(claims: Claims, storage: SharedStorage) {
+  constructor(claims: Claims, storage: SharedStorage, hosts: GuardedHosts) {
+    this.#hosts = hosts;
     this.#claims = claims;
     this.#storage = storage;
   }
@@ -56,7 +59,12 @@ export class SessionOwnership implements SessionOwners {
     const key = sessionKey(sessionId);
     if (this.#claims.tenantOf(key) !== tenantId) return;
     this.#storage.logs.close(sessionId);
-    await this.#claims.release(key);
+    // Only a session that was loaded has ended its agent by itself.
+    if (await this.endInherited(sessionId)) await this.#claims.release(key);
+  }
+
+  endInherited(sessionId: string): Promise<boolean> {
+    return this.#hosts.endInherited(sessionId);
   }
 
   async withoutOwner(sessionIds: readonly string[]): Promise<string[]> {

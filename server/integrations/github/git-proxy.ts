@@ -68,6 +68,11 @@ export class GitProxy {
     return { url: `http://127.0.0.1:${port}/git/${key}`, key };
   }
 
+  /** Whether this gateway owns a session. */
+  serves(tenantId: string, sessionId: string): boolean {
+    return this.#options.owns?.(tenantId, sessionId) ?? true;
+  }
+
   /** Ends the access of a session. */
   end(sessionId: string): void {
     this.#grants.delete(sessionId);
@@ -106,7 +111,7 @@ export class GitProxy {
   async #forward(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
     const [, key, owner = "", name = "", action = ""] = REQUEST.exec(pathname) ?? [];
-    for (const [sessionId, { tenantId }] of this.#grants) if (this.#options.owns?.(tenantId, sessionId) === false) this.end(sessionId);
+    for (const [sessionId, { tenantId }] of this.#grants) if (!this.serves(tenantId, sessionId)) this.end(sessionId);
     const grant = [...this.#grants.values()].find((each) => each.key === key);
     if (grant === undefined) return refuse(response, 403, "The session of this key has ended.");
     const isRepository = owner.toLowerCase() === grant.owner.toLowerCase() && name.toLowerCase() === grant.name.toLowerCase();

@@ -74,12 +74,10 @@ export class GithubRepositories implements SessionRepositories {
       const rows = await storage.query<{ id: string; repository: string }>({ kind: "registry", tenantId }, sql, [live]);
       for (const { id, repository } of rows) {
         const { state, ...name } = JSON.parse(repository) as SessionRepository;
-        if (continueOnOwner !== undefined) {
-          // In a cluster, no agent outlives its gateway.
-          if (state !== "cloning") continue;
-          continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) => warn(tenantId, id, "continuing a clone failed", error));
-        } else if (state === "cloning") this.begin(tenantId, id);
-        else await proxy.open(tenantId, id, name);
+        if (state !== "cloning") {
+          if (proxy.serves(tenantId, id)) await proxy.open(tenantId, id, name);
+        } else if (continueOnOwner === undefined) this.begin(tenantId, id);
+        else continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) => warn(tenantId, id, "continuing a clone failed", error));
       }
     } catch (error) {
       warn(tenantId, "", "continuing with repositories failed", error);

@@ -1,18 +1,28 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { createServer, type Server, type Socket } from "node:net";
-import type { HostCall, HostOutcome } from "../../../generated/gateway/types.ts";
+import type { HostCall, HostOutcome, HostPermit } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../storage/layout.ts";
 import { type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
 
+/** In a cluster: lets the agents of a host work only while no other gateway can have taken their sessions over. */
+export interface HostGuard {
+  permit(until: Omit<HostPermit, "type">): void;
+  /** Stops all work until the next permit. */
+  hold(): void;
+  /** Kills all processes, and stops all other work for good. */
+  end(): void;
+}
+
 export interface AgentHostOptions {
   /** Path of the socket. */
   readonly socket: string;
-  /** Data folder of the gateway. */
+  /** Folder with the files of sessions: the data folder of the gateway, or `FILES_DIR`. */
   readonly dataDir: string;
   readonly services: HostServices;
+  readonly guard?: HostGuard;
   /** Whether the host waits for the next gateway when it has no agents. */
   readonly isKept: boolean;
   /** Time in ms for which agents are kept running without a gateway. */
@@ -74,12 +84,20 @@ export class AgentHost {
     this.#gateway?.end();
   }
 
+  /** Adds an entry about the whole host to the log of the gateway, if it has an agent. */
+  warn(message: string): void {
+    const [sessionId] = this.#sessions.keys();
+    if (sessionId !== undefined) this.#gateway?.send({ type: "warn", sessionId, message });
+  }
+
   #connect(socket: Socket): void {
     if (this.#isStopped) {
       socket.destroy();
       return;
     }
     this.#isOver = false;
+    // The gateway is about to declare the former one gone, whose permit then protects nothing.
+    this.#options.guard?.hold();
     // Only the latest gateway counts: it has the lock of the data folder. It says which agents it takes over.
     this.#gateway?.end();
     for (const session of this.#sessions.values()) session.detach();
@@ -102,8 +120,13 @@ export class AgentHost {
   }
 
   #receive(message: ToHost): void {
+    if (message.type === "permit") {
+      this.#options.guard?.permit({ monotonic: message.monotonic, wall: message.wall });
+      return;
+    }
     if (message.type === "end") {
       this.#isOver = true;
+      this.#options.guard?.end();
       this.#gateway?.end();
       return;
     }
@@ -138,8 +161,11 @@ export class AgentHost {
     const isLost = !existsSync(this.#options.socket);
     if (performance.now() < this.#deadline && !isLost) return;
     const running = [...this.#sessions.values()].filter(({ isRunning }) => isRunning);
-    for (const session of running) session.kill();
-    if (running.length > 0) return;
+    const { guard } = this.#options;
+    // Agents that are held cannot end in order.
+    if (guard !== undefined) guard.end();
+    else for (const session of running) session.kill();
+    if (guard === undefined && running.length > 0) return;
     this.#sessions.clear();
     if (!this.#options.isKept || this.#isStopped || isLost) void this.#close();
   }

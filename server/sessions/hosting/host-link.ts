@@ -1,6 +1,6 @@
 import { connect } from "node:net";
 import type { HostedAgent } from "../../../generated/gateway/types.ts";
-import { type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
+import { END_AGENT, type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { JsonChannel } from "./json-channel.ts";
 
 /** Message of a host about one session. */
@@ -19,8 +19,8 @@ const PATIENCE_MS = 10_000;
 
 /** The gateway's connection to an agent host. */
 export class HostLink {
-  /** Agents that have outlived the former gateway, by session. */
-  readonly former: ReadonlyMap<string, HostedAgent>;
+  /** Agents that have outlived the former gateway, and that no session has taken, by session. */
+  readonly former: Map<string, HostedAgent>;
   readonly closed: Promise<void>;
   readonly #channel: JsonChannel<ToHost, FromHost>;
   readonly #taken: JsonChannel<ToHost, never>;
@@ -88,6 +88,27 @@ export class HostLink {
   /** Resolves when the operating system has every `taken`, or the host has ended. */
   drained(): Promise<void> {
     return this.#taken.drained();
+  }
+
+  /** Ends an agent of `former`. No-op for other sessions. */
+  discard(sessionId: string): void {
+    if (this.former.delete(sessionId)) this.send({ type: "discard", sessionId });
+  }
+
+  /** Kills the agent of a session. Resolves when it has ended, or the connection has. */
+  async endAgent(sessionId: string): Promise<void> {
+    const ended = Promise.withResolvers<void>();
+    const listener: HostListener = {
+      receive: (messages) => {
+        for (const message of messages) if (message.type === "result" && message.id === END_AGENT.id) ended.resolve();
+      },
+      hostEnded: () => undefined,
+    };
+    this.former.delete(sessionId);
+    this.listen(sessionId, listener);
+    this.send({ type: "call", sessionId, ...END_AGENT });
+    await Promise.race([ended.promise, this.closed]);
+    this.forget(sessionId, listener);
   }
 
   listen(sessionId: string, listener: HostListener): void {

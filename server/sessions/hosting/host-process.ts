@@ -4,7 +4,7 @@ import { readPodium } from "../../config/podium.ts";
 import { AgentHost, type AgentHostOptions } from "./agent-host.ts";
 
 /** Turns this process into an agent host. Resolves when it listens. */
-export async function runHost(options: Pick<AgentHostOptions, "socket" | "dataDir" | "isKept">): Promise<void> {
+export async function runHost(options: Pick<AgentHostOptions, "socket" | "dataDir" | "isKept" | "guard">): Promise<AgentHost> {
   const config = readPodium(process.env, []);
   const podium = config === null ? null : new (await import("../../agents/podium/podium-client.ts")).PodiumClient(config);
   const services = { models: new ModelClient(), podium };
@@ -12,4 +12,5 @@ export async function runHost(options: Pick<AgentHostOptions, "socket" | "dataDi
   process.on("SIGTERM", () => host.end());
   process.on("SIGINT", () => host.end());
   await host.listen();
+  return host;
 }

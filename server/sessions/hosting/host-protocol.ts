@@ -16,6 +16,9 @@ export function takenSocket(socket: string): string {
 /** Version of the messages. */
 export const HOST_PROTOCOL = 1;
 
+/** The call that kills the agent of a session, and returns when it has ended. Its ID is that of no other call. */
+export const END_AGENT = { id: 0, method: "endAgent", args: [] };
+
 type WithInput<Message> = Message extends HostInput ? Omit<HostInput, "input"> & { readonly input: Input } : Message;
 
 export type FromHost = WithInput<FromAgentHost>;

@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { setTimeout as delay } from "node:timers/promises";
 import type { AgentCommand, HostClientAbilities, HostedAgent, ModelUsage } from "../../../generated/gateway/types.ts";
 import { type DrivenAgent, drivenAgent } from "../../agents/driven-agent.ts";
 import type { ModelClient } from "../../agents/ensemble/model-client.ts";
@@ -17,7 +18,11 @@ import type { Input } from "../state/session-machine.ts";
 import { OpenCalls, outcomeOf } from "./calls.ts";
 import { remoteHost } from "./client-calls.ts";
 import { HeldInputs } from "./held-inputs.ts";
-import type { Call, FromHost, SentEnvironment, StartOrder, ToHost } from "./host-protocol.ts";
+import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOrder, type ToHost } from "./host-protocol.ts";
+
+/** Interval of checks whether an agent that was killed has ended, in ms. */
+const END_MS = 10;
+const NO_GATEWAY = { kind: "other", code: "INTERNAL", message: "No gateway is connected." } as const;
 
 /** Connections that all agents of the host share. */
 export interface HostServices {
@@ -35,7 +40,7 @@ export interface HostedSessionOptions {
 }
 
 /** Messages of the gateway about one session. */
-export type SessionMessage = Exclude<ToHost, { type: "start" | "end" }>;
+export type SessionMessage = Exclude<ToHost, { type: "start" | "end" | "permit" }>;
 
 /** The agent of a session in the agent host. Drives it as the gateway would, and passes everything that it reports to the gateway. */
 export class HostedSession {
@@ -100,6 +105,7 @@ export class HostedSession {
     return {
       sessionId: this.#options.sessionId,
       turnId: this.#turnId,
+      isRunning: this.isRunning,
       isStopping: this.#isStopping,
       steered: this.#steered,
       asking: [...this.#asking],
@@ -160,7 +166,7 @@ export class HostedSession {
   kill(): void {
     this.#driver.abandon();
     this.#driver.kill();
-    this.#calls.fail({ kind: "other", code: "INTERNAL", message: "No gateway is connected." });
+    this.#calls.fail(NO_GATEWAY);
   }
 
   #run(name: string, args: readonly unknown[]): void {
@@ -210,10 +216,21 @@ export class HostedSession {
     const [setting, value, userId] = args as [string, string | boolean, string];
     const outcome = await outcomeOf(async () => {
       if (method === "flush") this.#driver.flush();
+      else if (method === END_AGENT.method) await this.#end();
       else if (method === "setMode") await this.#driver.setMode(setting, userId);
       else await this.#driver.setOption(setting, value, userId);
     });
     this.#options.send({ type: "result", sessionId: this.#options.sessionId, id, outcome });
+  }
+
+  async #end(): Promise<void> {
+    this.#inputs.discard();
+    this.kill();
+    while (this.isRunning) {
+      await delay(END_MS);
+      // No gateway answers the calls that it makes while it ends.
+      this.#calls.fail(NO_GATEWAY);
+    }
   }
 
   /** Asks the gateway for credits after each report of usage, which is what turns are charged by. */
@@ -260,7 +277,12 @@ export class HostedSession {
       (method: keyof PodiumAccess["records"]) =>
       async (...ids: string[]) =>
         void (await this.#call("instances", [method, ...ids]));
-    return { add: record("add"), release: record("release"), releaseSession: record("releaseSession") };
+    return {
+      deleteFormer: record("deleteFormer"),
+      add: record("add"),
+      release: record("release"),
+      releaseSession: record("releaseSession"),
+    };
   }
 
   #hostOf(turnId: string): TurnHost | null {

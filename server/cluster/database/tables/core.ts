@@ -10,6 +10,8 @@ export const CORE_TABLES = `
     version text NOT NULL,
     -- Time without a beat after which it may be declared gone. It has held its agents by then.
     takeover_ms integer NOT NULL,
+    -- Marks the processes of its agent hosts: its own ID, or the lineage of the gateway whose agents it has inherited.
+    lineage uuid NOT NULL,
     started_at timestamptz NOT NULL DEFAULT now(),
     draining boolean NOT NULL DEFAULT false,
     -- The fence: every statement that writes for a gateway locks its row, and does nothing once this is set.

@@ -1,0 +1,82 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { ClusterConfig } from "../config/cluster.ts";
+import type { Claim } from "../foundation/gateways.ts";
+import type { HostLink } from "../sessions/hosting/host-link.ts";
+import { HostSockets } from "../sessions/hosting/host-sockets.ts";
+import { nullIfMissing } from "../workspace/workspace-path.ts";
+import type { Query } from "./database/database.ts";
+import { GuardedHosts } from "./guard/guarded-hosts.ts";
+import { hostMarker, killProcessesOf } from "./guard/guarded-processes.ts";
+import type { Membership } from "./membership/membership.ts";
+import { mayContinue } from "./membership/watch.ts";
+import { sessionKey, sessionOf } from "./sessions/session-ownership.ts";
+
+export interface SuccessionOptions {
+  readonly id: string;
+  readonly config: ClusterConfig;
+  readonly dataDir: string;
+  readonly query: Query;
+  readonly membership: Membership;
+}
+
+/** The things that a gateway has from the last one on its data folder. */
+export interface Inheritance {
+  readonly hosts: GuardedHosts;
+  /** Of the sessions that have an agent in a host. */
+  readonly claims: readonly Claim[];
+}
+
+/**
+ * Declares the last gateway of this data folder gone without waiting: the lock of the folder proves that its process has ended. Keeps its
+ * agents that live in hosts, unless another gateway has declared it gone first. Ends all others.
+ */
+export async function succeedFormer({ id, config, dataDir, query, membership }: SuccessionOptions): Promise<Inheritance> {
+  const file = join(dataDir, "gateway-id");
+  const formerId = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? id;
+  // Its guard may have been killed with it.
+  if (formerId !== id) killProcessesOf(formerId);
+  const formerLineage = await lineageOf(query, formerId);
+  const sockets = new HostSockets(dataDir);
+  const links = await holdHosts(sockets, formerLineage);
+  try {
+    const keys = [...links.values()].flatMap(({ former }) => [...former.keys()].map(sessionKey));
+    // Also those that have lost their socket.
+    if (keys.length === 0 && formerId !== id) killProcessesOf(hostMarker(formerLineage));
+    if (formerId !== id) await membership.succeed(formerId, keys);
+    await writeFile(file, `${id}\n`);
+    const claims = await query<Claim>('SELECT key, tenant_id AS "tenantId" FROM claims WHERE owner = $1', [id]);
+    const owned = new Set(claims.map(sessionOf));
+    for (const [name, link] of links) {
+      if (mayContinue([...link.former.values()], owned)) {
+        for (const sessionId of link.former.keys()) if (!owned.has(sessionId)) link.discard(sessionId);
+        continue;
+      }
+      links.delete(name);
+      link.send({ type: "end" });
+      killProcessesOf(hostMarker(formerLineage, name));
+      await sockets.remove(name);
+    }
+    return { hosts: new GuardedHosts({ ...config, sockets, membership, lineage: await lineageOf(query, id), inherited: links }), claims };
+  } catch (error) {
+    for (const link of links.values()) link.leave();
+    throw error;
+  }
+}
+
+/** Connects to the hosts, which then hold their agents. Kills the agents of those that do not answer. */
+async function holdHosts(sockets: HostSockets, lineage: string): Promise<Map<string, HostLink>> {
+  const links = new Map<string, HostLink>();
+  const hold = async (name: string) => {
+    const link = await sockets.open(name);
+    if (link === null) killProcessesOf(hostMarker(lineage, name));
+    else links.set(name, link);
+  };
+  await Promise.all((await sockets.names()).map(hold));
+  return links;
+}
+
+async function lineageOf(query: Query, id: string): Promise<string> {
+  const [row] = await query<{ lineage: string }>("SELECT lineage FROM gateways WHERE id::text = $1", [id]);
+  return row?.lineage ?? id;
+}
