@@ -8,6 +8,9 @@ export const FLAWS = {
   "read before the claim": "the next owner reads the log before it has the claim",
   "release without serial": "a release that arrives late removes a newer claim",
   "new number for a repetition": "an append whose answer was lost is sent again with the next number",
+  "host without a permit": "the agents in the host of a gateway that was killed go on working",
+  "heir without claims": "a gateway continues the agents of its predecessor, whether or not it has inherited their sessions",
+  "inheritance of any claim": "a gateway inherits the sessions of its predecessor's agents, also those that have another owner by now",
 } as const;
 
 export type Flaw = keyof typeof FLAWS;

@@ -6,7 +6,7 @@ import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/cl
 import { Database, violates } from "../../../server/cluster/database/database.ts";
 import { migrate } from "../../../server/cluster/database/schema.ts";
 import { joinPayloads, writeTick } from "../../../server/cluster/logs/log-table.ts";
-import { BEAT, DECLARE_GONE, JOIN } from "../../../server/cluster/membership/statements.ts";
+import { BEAT, DECLARE_GONE, JOIN, SUCCEED } from "../../../server/cluster/membership/statements.ts";
 import type { Beat } from "../../../server/cluster/membership/watch.ts";
 import { startTestCluster } from "../../../server/cluster/testing/test-cluster.ts";
 import { ModelDatabase } from "./model-database.ts";
@@ -21,6 +21,7 @@ test("the model of the simulation answers random statements as PostgreSQL does",
   const gateways: string[] = [];
   const logs = [randomUUID(), randomUUID(), randomUUID()];
   const counts = (beats: readonly Beat[]) => Object.fromEntries(beats.map(({ id, count }) => [id, count]));
+  const outcomes = new Set<unknown>();
   /** Each returns the answers of PostgreSQL and of the model. */
   const statements: Record<string, (id: string, key: string) => Promise<[unknown, unknown]>> = {
     async beat(id) {
@@ -30,6 +31,18 @@ test("the model of the simulation answers random statements as PostgreSQL does",
     async declareGone(id) {
       const count = (model.beats.get(id)?.count ?? 0) - random.below(8);
       return [(await query(DECLARE_GONE, [id, count, null])).length > 0, model.declareGone(id, count)];
+    },
+    async succeed(id, key) {
+      // Seldom, so that gateways live long enough for the other statements.
+      const owner = model.claims.get(key)?.owner;
+      const former = owner !== undefined && owner !== id && random.chance(0.3) ? owner : randomUUID();
+      const keys = logs.filter(() => random.chance(0.7));
+      await query(SUCCEED, [id, former, keys]);
+      if (model.succeed(id, former, keys).includes(key) && former === owner) outcomes.add("succeed inherited");
+      const claims = await query<{ key: string }>("SELECT key, owner, serial FROM claims");
+      const members = await query<{ id: string }>("SELECT id FROM gateways WHERE NOT gone");
+      const real = [new Map(claims.map(({ key, ...claim }) => [key, claim])), new Set(members.map((member) => member.id))];
+      return [real, [model.claims, new Set(model.beats.keys())]];
     },
     async claim(id, key) {
       const serial = random.below(3);
@@ -54,7 +67,6 @@ test("the model of the simulation answers random statements as PostgreSQL does",
       return [written, model.append(id, logId, number, "text", isRepeated)];
     },
   };
-  const outcomes = new Set<unknown>();
   for (let step = 0; step < 600; step++) {
     if (model.beats.size < 3) {
       const id = randomUUID();
@@ -67,5 +79,13 @@ test("the model of the simulation answers random statements as PostgreSQL does",
     expect(real, `step ${step}: ${name}`).toEqual(modelled);
     if (typeof real === "string") outcomes.add(`${name} ${real}`);
   }
-  expect([...outcomes].sort()).toEqual(["append fenced", "append stored", "append taken", "claim again", "claim fenced", "claim taken"]);
+  expect([...outcomes].sort()).toEqual([
+    "append fenced",
+    "append stored",
+    "append taken",
+    "claim again",
+    "claim fenced",
+    "claim taken",
+    "succeed inherited",
+  ]);
 });

@@ -33,6 +33,16 @@ export class ModelDatabase {
     return (this.beats.get(id)?.count === count || this.#flaw === "blind accusation") && this.beats.delete(id);
   }
 
+  /** Returns the keys that the successor owns with the serial 0. */
+  succeed(id: string, formerId: string, keys: readonly string[]): string[] {
+    const isHeir = this.beats.delete(formerId) && this.beats.has(id);
+    for (const key of keys) {
+      const isDue = isHeir && this.claims.get(key)?.owner === formerId;
+      if (isDue || this.#flaw === "inheritance of any claim") this.claims.set(key, { owner: id, serial: 0 });
+    }
+    return keys.filter((key) => this.claims.get(key)?.owner === id && this.claims.get(key)?.serial === 0);
+  }
+
   claim(id: string, key: string, serial: number): ClaimResult {
     if (!this.beats.has(id)) return "fenced";
     const known = this.claims.get(key);

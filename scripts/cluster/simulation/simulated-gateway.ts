@@ -4,6 +4,7 @@ import {
   answerTime,
   type Beat,
   beatInterval,
+  mayContinue,
   startWatch,
   type Watch,
   worksUntil,
@@ -41,6 +42,10 @@ export class SimulatedGateway {
   readonly id: string;
   readonly owned = new Map<string, Owned>();
   hasEnded = false;
+  /** Whether its agents are left in their host, after it was killed. */
+  hasLeftAgents = false;
+  /** Number of the sessions that it has inherited with their agents. */
+  inherited = 0;
   readonly #world: World;
   /** Speed of its clock. */
   readonly #rate: number;
@@ -52,6 +57,8 @@ export class SimulatedGateway {
   #confirmedAt = Number.NEGATIVE_INFINITY;
   #serial = 0;
   #isAccusing = false;
+  /** It serves only when it has succeeded its predecessor. */
+  #isSucceeding = false;
 
   constructor(id: string, world: World, rate = 1) {
     this.id = id;
@@ -64,8 +71,39 @@ export class SimulatedGateway {
 
   /** Whether its agents are working. Their guard is another process, which holds them also while the gateway is frozen. */
   get agentsWork(): boolean {
-    if (this.hasEnded) return false;
+    if (this.hasEnded && !this.hasLeftAgents) return false;
+    if (this.hasEnded && this.#world.flaw === "host without a permit") return true;
     return (this.#frozen !== null && this.#world.flaw === "no guard") || this.#now < worksUntil(this.#confirmedAt, this.#world.takeoverMs);
+  }
+
+  kill(): void {
+    this.hasLeftAgents ||= !this.hasEnded;
+    this.hasEnded = true;
+  }
+
+  /** Takes the data folder of a gateway that was killed: holds the agents in its host, and continues them or ends them. */
+  succeed(former: SimulatedGateway): void {
+    const { database, flaw } = this.#world;
+    const sessionIds = [...former.owned.keys()];
+    const agents = sessionIds.map((sessionId) => ({ sessionId }));
+    former.hasLeftAgents = false;
+    this.#isSucceeding = true;
+    const onAnswer = (claimed: readonly string[]) => {
+      this.#isSucceeding = false;
+      const inherited = flaw === "heir without claims" ? sessionIds : claimed;
+      if (!mayContinue(agents, new Set(inherited))) return;
+      this.inherited = inherited.length;
+      // The agents work before their logs are read.
+      for (const sessionId of sessionIds) {
+        const owned = { serial: 0, number: 0, isAppending: true };
+        this.owned.set(sessionId, owned);
+        this.#persist(
+          () => database.lastNumber(sessionId),
+          (number) => Object.assign(owned, { number, isAppending: false }),
+        );
+      }
+    };
+    this.#persist(() => database.succeed(this.id, former.id, sessionIds), onAnswer);
   }
 
   freeze(): void {
@@ -169,7 +207,7 @@ export class SimulatedGateway {
 
   #claim(sessionId: string): void {
     const { database, flaw } = this.#world;
-    if (this.#busy.has(sessionId) || this.owned.has(sessionId)) return;
+    if (this.#isSucceeding || this.#busy.has(sessionId) || this.owned.has(sessionId)) return;
     this.#busy.add(sessionId);
     const serial = ++this.#serial;
     const early = database.lastNumber(sessionId);

@@ -5,10 +5,11 @@ import { simulate } from "./simulation.ts";
 
 const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);
 
-test("no run violates an invariant, although gateways are taken over", () => {
+test("no run violates an invariant, although gateways are taken over and agents are inherited", () => {
   const runs = SEEDS.map((seed) => simulate(seed));
   expect(runs.flatMap(({ violation }, index) => (violation === null ? [] : `Seed ${SEEDS[index]}. ${violation}`))).toEqual([]);
   expect(runs.reduce((sum, { takeovers }) => sum + takeovers, 0)).toBeGreaterThan(SEEDS.length);
+  expect(runs.reduce((sum, { inherited }) => sum + inherited, 0)).toBeGreaterThan(SEEDS.length);
   expect(simulate(1)).toEqual(runs[0]);
 });
 

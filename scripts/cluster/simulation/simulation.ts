@@ -9,6 +9,8 @@ export interface RunResult {
   readonly violation: string | null;
   readonly events: number;
   readonly takeovers: number;
+  /** Number of sessions whose agents have outlived a gateway. */
+  readonly inherited: number;
 }
 
 /** A fault of the network between a gateway and the database: requests or answers are lost, or wait until it ends. */
@@ -48,6 +50,11 @@ class Simulation implements World {
   readonly #avoidedUntil = new Map<SimulatedGateway, number>();
   readonly #acknowledged: { sessionId: string; number: number; text: string }[] = [];
   #gateways: SimulatedGateway[] = [];
+  /** Gateways that were killed, and whose agents are left in a host. */
+  readonly #killed = new Set<SimulatedGateway>();
+  /** Time at which the supervisor starts the next gateway on the data folder of one that was killed. */
+  readonly #restarts = new Map<SimulatedGateway, number>();
+  #inherited = 0;
   #started = 0;
   #downUntil = 0;
   #violation: string | null = null;
@@ -72,7 +79,13 @@ class Simulation implements World {
       this.#checkAgents();
     }
     this.#checkEnd();
-    return { violation: this.#violation, events: this.#acknowledged.length, takeovers: this.#started - this.database.beats.size };
+    const inherited = this.#gateways.reduce((sum, gateway) => sum + gateway.inherited, this.#inherited);
+    return {
+      violation: this.#violation,
+      events: this.#acknowledged.length,
+      takeovers: this.#started - this.database.beats.size,
+      inherited,
+    };
   }
 
   send<T>(from: SimulatedGateway, statement: () => T, answer: (result: T) => void): void {
@@ -114,10 +127,13 @@ class Simulation implements World {
     const gateway = random.pick(this.#gateways);
     // Most faults end around the takeover time, where the races are.
     const ms = random.chance(0.7) ? random.between(5000, 8000) : random.between(100, 12_000);
-    const kind = this.#hasOnlyOutages ? "outage" : random.pick(["kill", "freeze", "freeze", "link", "link", "link", "outage"]);
+    const kind = this.#hasOnlyOutages ? "outage" : random.pick(["kill", "kill", "freeze", "freeze", "link", "link", "link", "outage"]);
     if (random.chance(0.7)) this.#avoidedUntil.set(gateway, timeline.now + ms + 4000);
-    if (kind === "kill") gateway.hasEnded = true;
-    else if (kind === "link") {
+    if (kind === "kill") {
+      gateway.kill();
+      this.#killed.add(gateway);
+      if (random.chance(0.8)) this.#restarts.set(gateway, timeline.now + random.pick([random.between(100, 3000), ms]));
+    } else if (kind === "link") {
       const from = timeline.now + random.pick([0, 2000]);
       this.#links.set(gateway, { of: random.pick(["requests", "answers"]), loses: random.chance(0.5), from, until: from + ms });
     } else if (kind === "freeze") {
@@ -128,13 +144,24 @@ class Simulation implements World {
 
   /** A supervisor starts a new gateway for each that has ended. Clocks differ by up to 15 percent. */
   #replaceEnded(): void {
+    for (const { hasEnded, inherited } of this.#gateways) if (hasEnded) this.#inherited += inherited;
     this.#gateways = this.#gateways.filter(({ hasEnded }) => !hasEnded);
-    while (this.#gateways.length < GATEWAYS)
-      this.#gateways.push(new SimulatedGateway(`g${++this.#started}`, this, this.#random.pick([0.85, 1.15])));
+    for (const [former, at] of this.#restarts) {
+      if (this.timeline.now < at && this.#gateways.length > 0) continue;
+      this.#restarts.delete(former);
+      this.#start().succeed(former);
+    }
+    while (this.#gateways.length + this.#restarts.size < GATEWAYS) this.#start();
+  }
+
+  #start(): SimulatedGateway {
+    const gateway = new SimulatedGateway(`g${++this.#started}`, this, this.#random.pick([0.85, 1.15]));
+    this.#gateways.push(gateway);
+    return gateway;
   }
 
   #working(sessionId: string): SimulatedGateway[] {
-    return this.#gateways.filter((gateway) => gateway.owned.has(sessionId) && gateway.agentsWork);
+    return [...new Set([...this.#gateways, ...this.#killed])].filter((gateway) => gateway.owned.has(sessionId) && gateway.agentsWork);
   }
 
   #checkAgents(): void {
