@@ -24,6 +24,7 @@ export interface ClusterRun {
 }
 
 const LAUNCHER = fileURLToPath(new URL("three-gateways.ts", import.meta.url));
+const EXPECTED = new URL("../../../conformance/expected-failures.json", import.meta.url);
 /** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
 const OUTLASTING = ["acp-v1/http/idle"];
 /** A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause. */
@@ -32,7 +33,7 @@ const SIGNS_OF_DRAIN = /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|
 /** Runs checks of the conformance suite with each connection to another of three gateways. */
 export async function runOnCluster({ spec, postgresUrl, only, replacements, onResult, onRepeat }: ClusterRun): Promise<ReportedOutcome[]> {
   const profiles = spec.profiles.filter((profile) => !profile.startsWith("concordance"));
-  const lists = await Promise.all(["../../../conformance/expected-failures.json", "expected-failures.json"].map(readExpected));
+  const expected = JSON.parse(await readFile(EXPECTED, "utf8")) as ExpectedFailure[];
   const replace = replacements === undefined ? [] : ["--replace", replacements];
   const lasting = new WeakSet<Needs>();
   const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace], lasting);
@@ -49,7 +50,7 @@ export async function runOnCluster({ spec, postgresUrl, only, replacements, onRe
     while (checks.length > 0) {
       const disturbed: Check[] = [];
       await runChecks(spec, target, checks, (outcome) => {
-        const [result] = applyExpectedFailures([outcome], lists.flat()) as [ReportedOutcome];
+        const [result] = applyExpectedFailures([outcome], expected) as [ReportedOutcome];
         if (result.isFailure && replacements !== undefined && !lasting.has(outcome.check.needs) && hasMetDrain(outcome)) {
           disturbed.push(asLasting(outcome.check));
           onRepeat?.(outcome);
@@ -78,10 +79,6 @@ async function startTarget(gateway: readonly string[], lasting: WeakSet<Needs>):
     },
     end: async () => void (await Promise.all([usual.end(), withConcordance.end()])),
   };
-}
-
-async function readExpected(path: string): Promise<ExpectedFailure[]> {
-  return JSON.parse(await readFile(new URL(path, import.meta.url), "utf8")) as ExpectedFailure[];
 }
 
 /** Whether a failure may be the effect of a drain, which the protocol allows at any time. Checks do not reconnect. */

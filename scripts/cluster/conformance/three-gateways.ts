@@ -1,17 +1,20 @@
 import { spawn } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { DECLARE_GONE } from "../../../server/cluster/membership/statements.ts";
+import { nullIfMissing } from "../../../server/workspace/workspace-path.ts";
 import { startBalancer } from "../balancer.ts";
 import { queryOnce } from "../postgres.ts";
 import { type Gateway, Replacement } from "./replacement.ts";
 
 /*
  * Three gateways behind a balancer, which the conformance suite starts like one server. It takes PORT and DATA_DIR, and has one database
- * for each DATA_DIR. The suite signals the process group, so a kill or a shutdown hits all three.
+ * for each DATA_DIR. The suite signals the process group, so a kill or a shutdown hits all three. The next start runs a gateway on the
+ * data folder of each that was killed, as their supervisors would.
  *
  * --postgres URL   the server on which the database is created
  * --replace FILE   replaces the gateways one by one, and appends a line for each to the file: its exit code, then its last output
@@ -19,6 +22,8 @@ import { type Gateway, Replacement } from "./replacement.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
 const GATEWAYS = 3;
+/** Beginning of the names of data folders. */
+const DATA_PREFIX = "g-";
 /** Time for which a drained gateway still accepts the connections that the balancer has begun, in ms. */
 const DRAIN_DELAY_MS = 1000;
 /** Time for which a drain waits for turns, in ms. Checks leave some that never end. */
@@ -38,9 +43,12 @@ process.on("SIGTERM", async () => {
 });
 
 const databaseUrl = await openDatabase();
+const killed = await foldersOfKilled();
 // The first gateway creates the shared secrets.
-const serving = [await startGateway()];
-serving.push(...(await Promise.all(Array.from({ length: GATEWAYS - 1 }, startGateway))));
+const serving = await Promise.all(killed.length > 0 ? killed.map((dataDir) => startGateway(dataDir)) : [startGateway()]);
+serving.push(...(await Promise.all(Array.from({ length: Math.max(GATEWAYS - serving.length, 0) }, () => startGateway()))));
+// Those that were being replaced.
+for (const { child } of serving.splice(GATEWAYS)) child.kill("SIGQUIT");
 const replacement = new Replacement(serving);
 const balancer = await startBalancer({
   port: Number(port),
@@ -53,19 +61,28 @@ if (options.replace !== undefined) await replacement.run(balancer, startUnlessEn
 
 async function openDatabase(): Promise<string> {
   const name = `conformance_${createHash("sha256").update(folder).digest("hex").slice(0, 16)}`;
-  const url = new URL(name, options.postgres).href;
-  if ((await queryOnce(options.postgres, "SELECT FROM pg_database WHERE datname = $1", [name])).length === 0) {
-    await queryOnce(options.postgres, `CREATE DATABASE ${name}`);
-  } else {
-    // The suite has killed them. Waiting for a takeover would need a TAKEOVER_TIME that a busy machine exceeds.
-    for (const { id } of await queryOnce<{ id: string }>(url, "SELECT id FROM gateways WHERE NOT gone")) {
-      await queryOnce(url, DECLARE_GONE, [id, null, id]);
-    }
-  }
-  return url;
+  const exists = (await queryOnce(options.postgres, "SELECT FROM pg_database WHERE datname = $1", [name])).length > 0;
+  if (!exists) await queryOnce(options.postgres, `CREATE DATABASE ${name}`);
+  return new URL(name, options.postgres).href;
 }
 
-async function startGateway(): Promise<Gateway> {
+/** Returns the data folders of the gateways that have not left. */
+async function foldersOfKilled(): Promise<string[]> {
+  const names = ((await readdir(folder).catch(nullIfMissing)) ?? []).filter((name) => name.startsWith(DATA_PREFIX));
+  if (names.length === 0) return [];
+  const folders = new Map<string | undefined, string>();
+  for (const name of names) folders.set((await readFile(join(folder, name, "gateway-id"), "utf8").catch(nullIfMissing))?.trim(), name);
+  const found: string[] = [];
+  for (const { id } of await queryOnce<{ id: string }>(databaseUrl, "SELECT gateway AS id FROM beats")) {
+    const name = folders.get(id);
+    if (name !== undefined) found.push(join(folder, name));
+    // It was killed while it joined. Waiting for a takeover would need a TAKEOVER_TIME that a busy machine exceeds.
+    else await queryOnce(databaseUrl, DECLARE_GONE, [id, null, id]);
+  }
+  return found;
+}
+
+async function startGateway(dataDir = join(folder, `${DATA_PREFIX}${randomUUID().slice(0, 8)}`)): Promise<Gateway> {
   const cluster = {
     DATABASE_URL: databaseUrl,
     FILES_DIR: join(folder, "files"),
@@ -74,7 +91,7 @@ async function startGateway(): Promise<Gateway> {
     DRAIN_TIME: String(DRAIN_MS),
     TAKEOVER_TIME: "600000",
   };
-  const env = { ...process.env, ...cluster, PORT: "0", DATA_DIR: join(folder, randomUUID()) };
+  const env = { ...process.env, ...cluster, PORT: "0", DATA_DIR: dataDir };
   const child = spawn(process.execPath, [GATEWAY], { env, stdio: "pipe" });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output = `${output}${chunk}`.slice(-KEPT_OUTPUT)));
