@@ -62,8 +62,8 @@ test.each([
 });
 
 test("a blank after PUBLIC_URL does not become a part of the address at which people sign in", () => {
-  const { builtinIdentity } = readConfig({ NODE_ENV: "production", PUBLIC_URL: "https://agents.example.com/ " });
-  expect(builtinIdentity?.publicUrl).toBe("https://agents.example.com");
+  const { builtinIdentity, publicUrl } = readConfig({ NODE_ENV: "production", PUBLIC_URL: "https://agents.example.com/ " });
+  expect([builtinIdentity?.publicUrl, publicUrl]).toEqual(["https://agents.example.com", "https://agents.example.com/"]);
 });
 
 test("the key of dev mode is accepted only on the gateway's own address", () => {

@@ -61,7 +61,7 @@ function proxies(env: Env, problems: string[]): string[] {
 }
 
 function publicUrl(env: Env, problems: string[]): string | null {
-  const text = env["PUBLIC_URL"];
+  const text = env["PUBLIC_URL"]?.trim();
   if (!text) return null;
   const url = URL.canParse(text) ? new URL(text) : null;
   const isPlain = url !== null && /^https?:$/.test(url.protocol) && /^[^?#@\\]*$/.test(text) && !url.pathname.startsWith("//");
