@@ -23,9 +23,11 @@ const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
 
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
 export function readCluster(env: Env, { devMode, host }: { devMode: boolean; host: string }, problems: string[]): ClusterConfig | null {
-  if (!env["DATABASE_URL"]) return null;
-  const values = VARIABLES.map((name) => plain(env, name, problems));
+  const ofValues: string[] = [];
+  const values = VARIABLES.map((name) => plain(env, name, ofValues));
   const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
+  if (!env["DATABASE_URL"]) return null;
+  problems.push(...ofValues);
   const mistake = mistakeIn(DATABASE_URL);
   if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
   if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
