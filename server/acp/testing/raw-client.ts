@@ -31,7 +31,7 @@ export class RawClient {
     socket.on("message", (data) => this.#hear(JSON.parse(String(data)) as RawMessage));
     socket.on("close", (code, reason) => {
       resolve({ code, reason: String(reason) });
-      for (const { reject } of this.#waiting.splice(0)) reject(new Error(`The connection was closed with ${code}: ${String(reason)}`));
+      for (const { reject } of this.#waiting.splice(0)) reject(closedError({ code, reason: String(reason) }));
     });
     socket.on("error", () => undefined);
     onTestFinished(() => socket.terminate());
@@ -99,7 +99,10 @@ export class RawClient {
 
   /** Returns the first matching message, past or future. */
   async next(matches: (message: RawMessage) => boolean): Promise<RawMessage> {
-    return this.heard.find(matches) ?? new Promise((resolve, reject) => this.#waiting.push({ matches, resolve, reject }));
+    const found = this.heard.find(matches);
+    if (found !== undefined) return found;
+    if (this.socket.readyState === WebSocket.CLOSED) throw closedError(await this.closed);
+    return new Promise((resolve, reject) => this.#waiting.push({ matches, resolve, reject }));
   }
 
   #hear(message: RawMessage): void {
@@ -110,4 +113,8 @@ export class RawClient {
       waiter.resolve(message);
     }
   }
+}
+
+function closedError({ code, reason }: { code: number; reason: string }): Error {
+  return new Error(`The connection was closed with ${code}: ${reason}`);
 }
