@@ -209,7 +209,7 @@ export class SessionMethods {
       } catch (error) {
         view.close(new GatewayError("INVALID_STATE", "The session could not be reopened.", { sessionId: id }));
         if (client.sessions.get(id) === view) client.sessions.delete(id);
-        throw error;
+        throw session.deletion === null ? error : sessionNotFound(id);
       }
     });
   }

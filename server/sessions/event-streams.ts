@@ -6,7 +6,7 @@ import { toGatewayError } from "../request/report-error.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import { EventStream, sse } from "./event-stream.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
-import { REPLAY_FAILURE } from "./log/replay-failure.ts";
+import { replayFailure } from "./log/replay-failure.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
 export const SSE_TYPE = "text/event-stream";
@@ -61,9 +61,9 @@ export class EventStreams {
       start: async () => {
         await session.log.whenCommitted(snapshot.lastSeq);
         const participants = this.#broadcaster.participants(sessionId).size;
-        replay.run(snapshot.lastSeq).catch((error: unknown) => {
-          response.log().error({ error }, "replay failed");
-          stream.push(sse("error", serializeError({ ...REPLAY_FAILURE, sessionId })));
+        replay.run(snapshot.lastSeq).catch(async (error: unknown) => {
+          const failure = await replayFailure(error, session, response.log());
+          stream.push(sse("error", serializeError({ ...failure, sessionId })));
           void stream.end();
         });
         return sse(

@@ -12,7 +12,7 @@ import { isDelayed, StorageError } from "../../log/storage-error.ts";
 import type { Authenticator } from "../people/auth/authenticator.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Broadcaster } from "../sessions/log/broadcaster.ts";
-import { REPLAY_FAILURE } from "../sessions/log/replay-failure.ts";
+import { replayFailure } from "../sessions/log/replay-failure.ts";
 import type { Admission } from "./admission.ts";
 import type { ClientCall } from "./client-call.ts";
 import type { ClientConnection } from "./client-connection.ts";
@@ -64,10 +64,10 @@ export class ConnectionService implements ConnectionHandlers<ClientCall> {
       throw isDelayed(error) ? new StorageError("full", error.message) : error;
     });
     call.afterReply(() => {
-      replay.run(snapshot.lastSeq).catch((error: unknown) => {
-        call.log.error({ error }, "replay failed");
+      replay.run(snapshot.lastSeq).catch(async (error: unknown) => {
+        const failure = await replayFailure(error, session, call.log);
         this.#leave(connection, sessionId);
-        connection.send(serializeError({ ...REPLAY_FAILURE, messageType: type, sessionId }));
+        connection.send(serializeError({ ...failure, messageType: type, sessionId }));
       });
     });
     return {

@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
+import { CWD } from "../../acp/testing/acp-gateway.ts";
+import { RawClient } from "../../acp/testing/raw-client.ts";
 import { apiOf } from "../../tenants/testing/test-tenants.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
@@ -44,6 +46,11 @@ test("a request whose session is deleted while it runs does not find it", async 
   sessionId = await forked();
   vi.spyOn(storage, "events").mockImplementationOnce((request) => events(request).finally(remove));
   expect(await api("POST", `sessions/${sessionId}/fork`, {})).toMatchObject(notFound);
+
+  sessionId = await forked();
+  const editor = await RawClient.initialized(gateway.url);
+  vi.spyOn(storage, "events").mockImplementationOnce((request) => remove().then(() => events(request)));
+  expect(await editor.refusal("session/load", { sessionId, cwd: CWD, mcpServers: [] })).toBe("SESSION_NOT_FOUND");
 });
 
 test("a request whose key a lost gateway holds is told to wait for the takeover, and runs after it", async () => {

@@ -1,5 +1,18 @@
-/** Error sent to a subscriber whose replay failed. No more events of the session follow. */
-export const REPLAY_FAILURE = {
+import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { SessionRef } from "../../request/call.ts";
+import { GatewayError } from "../../request/gateway-error.ts";
+import { unlessDeleted } from "../session-not-found.ts";
+
+const REPLAY_FAILURE = {
   code: "INTERNAL",
   message: "Reading the session log failed; no more events of the session follow. See the log of the gateway for the cause.",
 } as const;
+
+/** Returns the error for a client whose replay has failed. Logs the cause, unless the session was deleted meanwhile. */
+export async function replayFailure(error: unknown, session: SessionRef, log: Logger): Promise<{ code: ErrorCode; message: string }> {
+  const cause = await unlessDeleted(error, session);
+  if (cause !== error && cause instanceof GatewayError) return { code: cause.code, message: cause.message };
+  log.error({ error }, "replay failed");
+  return REPLAY_FAILURE;
+}
