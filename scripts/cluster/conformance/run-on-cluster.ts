@@ -28,7 +28,8 @@ const EXPECTED = new URL("../../../conformance/expected-failures.json", import.m
 /** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
 const OUTLASTING = ["acp-v1/http/idle"];
 /** A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause. */
-const SIGNS_OF_DRAIN = /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
+const SIGNS_OF_DRAIN =
+  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
 
 /** Runs checks of the conformance suite with each connection to another of three gateways. */
 export async function runOnCluster({ spec, postgresUrl, only, replacements, onResult, onRepeat }: ClusterRun): Promise<ReportedOutcome[]> {
