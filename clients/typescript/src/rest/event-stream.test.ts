@@ -155,6 +155,16 @@ test("a gateway that cannot take it now is asked again; whoever leaves the loop 
   await left.gone;
 });
 
+test("a stream that ends with OWNER_UNAVAILABLE is opened again", async () => {
+  const { gateway, rest } = await given();
+  const taken = take(rest.follow(SESSION_ID, { afterSeq: 0 }), 2);
+  const first = await begin(gateway, 0);
+  const error = { type: "error", code: "OWNER_UNAVAILABLE", message: "The responsible gateway does not answer." };
+  first.write(sse(error));
+  await begin(gateway, 0);
+  expect(await taken).toEqual(["state_snapshot", "state_snapshot"]);
+});
+
 test("a stream that brings nothing after its session was changed is opened again from where it is", async () => {
   const { gateway, rest } = await given({ probeAfterMs: 200 });
   const stream = rest.follow(SESSION_ID, { afterSeq: 0 });

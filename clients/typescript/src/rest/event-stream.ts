@@ -106,7 +106,11 @@ export async function* followStream<Item extends { readonly type: string }>(
     let waitMs = 0;
     try {
       for await (const message of readStream(transport, route, input(), ended, either, reached)) {
-        if (isOfType<ErrorEvent>(message, "error")) throw new GatewayError(message);
+        if (isOfType<ErrorEvent>(message, "error")) {
+          // It ends with the takeover of the gateway that does not answer.
+          if (message.code === "OWNER_UNAVAILABLE") break;
+          throw new GatewayError(message);
+        }
         if (isOfType<ServerShutdown>(message, "server_shutdown")) {
           waitMs = message.reconnectAfterMs;
           continue;
