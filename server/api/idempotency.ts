@@ -158,7 +158,8 @@ export class Idempotency {
     if (row === undefined) return this.#claim(request, fingerprint, false);
     if (row.status === null) {
       const handler = row.headers;
-      if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler))) throw stillRunning({ retryAfterMs: ELSEWHERE_RETRY_MS });
+      if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler)))
+        throw stillRunning({ retryAfterMs: ELSEWHERE_RETRY_MS });
       // Only the same request creates the same resource.
       const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, headers = ?, created_at = ?
                    WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS ?`;

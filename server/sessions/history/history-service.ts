@@ -91,7 +91,8 @@ export class HistoryService implements HistoryHandlers<Call> {
     const request = { sessionId, afterSeq, untilSeq: lastSeq, maxBytes: LIMITS.eventsPageBytes, maxCount: limit };
     const run = await this.#storage.events(request);
     // Callers that read page after page would never end.
-    if (run.lastSeq <= afterSeq) throw await unlessDeleted(new Error(`The log ${sessionId} ends at ${afterSeq}, before ${lastSeq}.`), session);
+    if (run.lastSeq <= afterSeq)
+      throw await unlessDeleted(new Error(`The log ${sessionId} ends at ${afterSeq}, before ${lastSeq}.`), session);
     const frames = Buffer.from(run.frames.buffer, run.frames.byteOffset, run.frames.byteLength);
     return { texts: [...payloads(frames)], reached: run.lastSeq, lastSeq, hasMore: run.lastSeq < lastSeq };
   }
