@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../log/storage-error.ts";
 import type { Database, Query } from "./database.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
-import { CORE_TABLES } from "./tables/core.ts";
+import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { ROOM_TABLES } from "./tables/rooms.ts";
 
@@ -10,7 +10,10 @@ import { ROOM_TABLES } from "./tables/rooms.ts";
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
  * they are replaced one by one.
  */
-export const MIGRATIONS: readonly string[] = [[CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES, COUNTER_TABLES].join("\n")];
+export const MIGRATIONS: readonly string[] = [
+  [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
+  [LINEAGE_COLUMN, COUNTER_TABLES].join("\n"),
+];
 
 /** Key of the advisory lock that gateways take while they migrate. */
 const MIGRATION_LOCK = 0x64696d69;

@@ -10,8 +10,6 @@ export const CORE_TABLES = `
     version text NOT NULL,
     -- Time without a beat after which it may be declared gone. It has held its agents by then.
     takeover_ms integer NOT NULL,
-    -- Marks the processes of its agent hosts: its own ID, or the lineage of the gateway whose agents it has inherited.
-    lineage uuid NOT NULL,
     started_at timestamptz NOT NULL DEFAULT now(),
     draining boolean NOT NULL DEFAULT false,
     -- The fence: every statement that writes for a gateway locks its row, and does nothing once this is set.
@@ -94,6 +92,9 @@ export const CORE_TABLES = `
     -- The rest of the state as of that change, as JSON.
     ADD COLUMN snapshot_state text;
 `;
+
+/** Marks the processes of a gateway's agent hosts: its own ID, or the lineage of the gateway whose agents it has inherited. */
+export const LINEAGE_COLUMN = "ALTER TABLE gateways ADD COLUMN lineage uuid NOT NULL DEFAULT gen_random_uuid();";
 
 /** A common table expression with one row unless the gateway `$1` is gone. It cannot be declared gone before the statement ends. */
 export const WRITER = "writer AS MATERIALIZED (SELECT 1 FROM gateways WHERE id = $1 AND NOT gone FOR SHARE)";
