@@ -110,6 +110,22 @@ test("queues exclude each other, news arrives before a sync ends, and calls pass
   }
 });
 
+test("work of a gateway that is gone is tried again if it cannot be continued at first", async () => {
+  const cluster = await startTestCluster();
+  const [first, second] = await Promise.all([cluster.start(), cluster.start()]);
+  const claim = { key: "test/1", tenantId: "dev" };
+  const continued = Promise.withResolvers<string[]>();
+  let attempts = 0;
+  second.cluster.adopt("test", async () => {
+    if (++attempts > 1) return continued.resolve([...second.cluster.claims.keys]);
+    await second.cluster.release(claim.key);
+    throw new Error("The shared folder is away.");
+  });
+  await first.cluster.claim(claim);
+  await first.close();
+  expect(await continued.promise).toContain(claim.key);
+});
+
 test("a gateway rejects a folder that the others do not use, and one of another database", async () => {
   const [cluster, other] = [await startTestCluster(), await startTestCluster()];
   await cluster.start();

@@ -7,6 +7,8 @@ import { type Claims, LOCK } from "./claims.ts";
 
 /** Number of claims that a gateway takes at a time, so that they spread over all gateways. */
 const AT_ONCE = 8;
+/** Delays after which work that could not be continued is tried again, in ms. After the last, it waits until it is used. */
+const RETRY_MS = [1000, 5000, 30_000, 120_000, 600_000];
 
 const OF_GONE = "owner IN (SELECT id FROM gateways WHERE gone)";
 const ORPHANS = `
@@ -56,10 +58,7 @@ export class Adoption {
 
   /** Continues what this gateway has inherited, also if it adopts nothing more. Never rejects. */
   async resume(claims: readonly Claim[]): Promise<void> {
-    const resume = (claim: Claim) =>
-      this.#adopt(claim).catch((error: unknown) => {
-        if (this.#isOn) this.#log.warn({ ...claim, error }, "continuing after a restart failed");
-      });
+    const resume = (claim: Claim) => this.#adoptOrLog(claim, 0);
     for (let at = 0; at < claims.length; at += AT_ONCE) await Promise.all(claims.slice(at, at + AT_ONCE).map(resume));
   }
 
@@ -76,7 +75,13 @@ export class Adoption {
     }
   }
 
-  async #adopt(claim: Claim): Promise<void> {
+  #adoptOrLog(claim: Claim, failures: number): Promise<void> {
+    return this.#adopt(claim, failures).catch((error: unknown) => {
+      if (this.#isOn) this.#log.warn({ ...claim, error }, "continuing the work of another gateway failed");
+    });
+  }
+
+  async #adopt(claim: Claim, failures = 0): Promise<void> {
     try {
       await this.#claims.claim(claim);
     } catch (error) {
@@ -88,8 +93,11 @@ export class Adoption {
       await resume?.(claim);
     } catch (error) {
       // The claim may have been released, so no other gateway would find it.
-      if (error instanceof StorageError && error.failure === "away" && this.#isOn) return this.#adopt(claim);
-      if (!(error instanceof Elsewhere)) this.#log.warn({ ...claim, error }, "continuing after a takeover failed");
+      if (error instanceof StorageError && error.failure === "away" && this.#isOn) return this.#adopt(claim, failures);
+      if (error instanceof Elsewhere) return;
+      this.#log.warn({ ...claim, error }, "continuing after a takeover failed");
+      const delayMs = RETRY_MS[failures];
+      if (delayMs !== undefined) setTimeout(() => this.#isOn && void this.#adoptOrLog(claim, failures + 1), delayMs).unref();
     }
   }
 }
