@@ -1,4 +1,5 @@
 import pino from "pino";
+import { fileOutput } from "../../text-files/log-output.ts";
 import { mayContainSecrets, redactSecrets } from "../security/secrets.ts";
 
 /** Structured logger. Lines about a request, tenant or session contain its ID. Never log tokens. */
@@ -12,7 +13,7 @@ const SECRET_FIELDS = new Set(["token", "authorization", "cookie", "password", "
  *
  * @param destination standard output by default
  */
-export function createLogger(level: string, destination?: pino.DestinationStream): Logger {
+export function createLogger(level: string, destination = standardOutput()): Logger {
   return pino(
     {
       level,
@@ -28,13 +29,17 @@ export function createLogger(level: string, destination?: pino.DestinationStream
 
 /** Returns a destination that writes to standard output and to another destination. */
 export function standardOutputAnd(sink: pino.DestinationStream): pino.DestinationStream {
-  const output = pino.destination(1);
+  const output = standardOutput();
   return {
     write(line) {
       output.write(line);
       sink.write(line);
     },
   };
+}
+
+function standardOutput(): pino.DestinationStream {
+  return fileOutput(1) ?? pino.destination(1);
 }
 
 /** Redacts secrets in a line of the log. This is a safety net: callers must not log secrets in the first place. */
