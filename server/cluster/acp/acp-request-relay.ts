@@ -19,6 +19,7 @@ import { GatewayError } from "../../request/gateway-error.ts";
 import { OwnerRequest, whileAnswering } from "../relay/owner-request.ts";
 import { outcomeUnknown } from "../relay/owner-search.ts";
 import type { PeerAccess } from "../relay/peer-access.ts";
+import { RelayFailures } from "../relay/relay-failures.ts";
 import { describeCaller } from "../relay/relayed-caller.ts";
 import { wholeEvents } from "../relay/whole-events.ts";
 import { ACP_REQUEST_PATH, type AcpRequestHead, gatewayOf } from "./acp-request-protocol.ts";
@@ -46,6 +47,7 @@ export class AcpRequestRelay implements AcpRequests {
   readonly #binding: AcpHttpBinding;
   readonly #peers: PeerAccess;
   readonly #log: Logger;
+  readonly #failures: RelayFailures;
   /** Streams that are passed on. */
   readonly #streams = new Set<OwnerRequest>();
 
@@ -53,6 +55,7 @@ export class AcpRequestRelay implements AcpRequests {
     this.#binding = binding;
     this.#peers = peers;
     this.#log = log;
+    this.#failures = new RelayFailures(peers.gateways);
   }
 
   authenticate(request: IncomingMessage): Promise<Authenticated | null> {
@@ -127,7 +130,7 @@ export class AcpRequestRelay implements AcpRequests {
     const relayed = new OwnerRequest(owner, this.#peers, sent, upload, patienceMs, ACP_REQUEST_PATH);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
-      this.#log.warn({ error, owner: owner.id }, "relaying a request failed");
+      this.#failures.report(owner.id, error, this.#log);
       if (relayed.hasBegun && action === "post") throw outcomeUnknown();
       throw new Unreachable(`The gateway ${owner.id} does not answer.`, { cause: error });
     });

@@ -11,6 +11,7 @@ import { syncBefore } from "../configuration/sync-before.ts";
 import { OwnerRequest, whileAnswering } from "./owner-request.ts";
 import { outcomeUnknown } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
+import { RelayFailures } from "./relay-failures.ts";
 import { describeCaller } from "./relayed-caller.ts";
 import type { RequestHead } from "./request-protocol.ts";
 import { wholeEvents } from "./whole-events.ts";
@@ -27,9 +28,11 @@ export interface RequestRelayOptions {
  */
 export class RequestRelay {
   readonly #options: RequestRelayOptions;
+  readonly #failures: RelayFailures;
 
   constructor(options: RequestRelayOptions) {
     this.#options = options;
+    this.#failures = new RelayFailures(options.peers.gateways);
   }
 
   async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
@@ -60,7 +63,7 @@ export class RequestRelay {
     const relayed = new OwnerRequest(owner, this.#options.peers, sent, upload, patienceMs);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
-      log().warn({ error, owner: owner.id }, "relaying a request failed");
+      this.#failures.report(owner.id, error, log());
       if (relayed.hasBegun && (upload !== null || !isRepeatable(row, request))) throw outcomeUnknown();
       throw new Unreachable(`The gateway ${owner.id} does not answer.`, { cause: error });
     });

@@ -1,0 +1,40 @@
+import type { Gateways } from "../../foundation/gateways.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { OWNER_PATIENCE_MS } from "./owner-search.ts";
+
+/** Codes of the errors of a connection to a process or machine that has ended. */
+const LOSS_CODES: readonly unknown[] = ["ECONNREFUSED", "ECONNRESET", "EPIPE", "EHOSTUNREACH"];
+
+/** Logs the failures of relayed requests, except those of an owner that is lost: the gateway that declares it gone logs that once. */
+export class RelayFailures {
+  readonly #gateways: Pick<Gateways, "others">;
+  /** IDs of the owners that seem lost. */
+  readonly #suspects = new Set<string>();
+
+  constructor(gateways: Pick<Gateways, "others">) {
+    this.#gateways = gateways;
+  }
+
+  report(owner: string, error: unknown, log: Pick<Logger, "warn">): void {
+    const warn = () => log.warn({ error, owner }, "relaying a request failed");
+    if (this.#isMember(owner) && !isLoss(error)) {
+      warn();
+      return;
+    }
+    if (this.#suspects.has(owner)) return;
+    // An owner that stays in the cluster was not lost: its address or the network is at fault.
+    this.#suspects.add(owner);
+    setTimeout(() => {
+      this.#suspects.delete(owner);
+      if (this.#isMember(owner)) warn();
+    }, OWNER_PATIENCE_MS).unref();
+  }
+
+  #isMember(id: string): boolean {
+    return this.#gateways.others.some((peer) => peer.id === id);
+  }
+}
+
+function isLoss(error: unknown): boolean {
+  return error instanceof Error && "code" in error && LOSS_CODES.includes(error.code);
+}
