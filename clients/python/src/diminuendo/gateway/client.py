@@ -141,6 +141,7 @@ class GatewayClient(GatewayMethods):
         *,
         is_repeatable: bool | None = None,
         is_urgent: bool = False,
+        is_held: Callable[[], bool] | None = None,
         on_reply: Callable[[Any], None] | None = None,
     ) -> asyncio.Future[Any]:
         """Sends a message as soon as possible. Prefer `request`."""
@@ -148,7 +149,11 @@ class GatewayClient(GatewayMethods):
             refused: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
             refused.set_exception(ClosedError("The client is closed. Call connect()."))
             return refused
-        return self._calls.add(type, fields, is_repeatable=is_repeatable, is_urgent=is_urgent, on_reply=on_reply)
+        return self._calls.add(type, fields, is_repeatable=is_repeatable, is_urgent=is_urgent, is_held=is_held, on_reply=on_reply)
+
+    def send_waiting(self) -> None:
+        """For joined rooms: sends the calls that are no longer held."""
+        self._calls.send_waiting()
 
     def retry_delay(self, attempt: int) -> float:
         """For sessions and rooms: returns the delay before the next attempt to rejoin."""

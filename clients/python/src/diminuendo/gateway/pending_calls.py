@@ -20,6 +20,9 @@ class _PendingCall:
     type: MessageType
     text: str
     is_repeatable: bool
+    is_of_connection: bool
+    """Whether the caller sends it again itself on the next connection."""
+    is_held: Callable[[], bool] | None
     on_reply: Callable[[Any], None] | None
     answer: asyncio.Future[Any]
     timer: asyncio.TimerHandle
@@ -43,6 +46,8 @@ class PendingCalls:
         """Events for rooms have a rate limit of their own."""
         self._pacing: asyncio.TimerHandle | None = None
         self._last_ref = 0
+        self._is_ending = False
+        """Whether the gateway has announced that it closes the connection."""
 
     @property
     def is_awaited(self) -> bool:
@@ -56,6 +61,7 @@ class PendingCalls:
         *,
         is_repeatable: bool | None = None,
         is_urgent: bool = False,
+        is_held: Callable[[], bool] | None = None,
         on_reply: Callable[[Any], None] | None = None,
     ) -> asyncio.Future[Any]:
         """Sends a message as soon as possible. Cancel the returned future to abandon the call.
@@ -63,6 +69,7 @@ class PendingCalls:
         - is_repeatable: Whether to resend the message if the connection is lost before the answer. By default, only messages
           without side effects are resent.
         - is_urgent: Whether to send the message before all waiting ones. It is exempt from the limit of waiting calls.
+        - is_held: Returns whether the message must wait although there is a connection. Call `send_waiting` when that ends.
         - on_reply: Called with the reply before any later event is processed.
         """
         loop = asyncio.get_running_loop()
@@ -79,6 +86,8 @@ class PendingCalls:
             type,
             text,
             _is_read(type, fields) if is_repeatable is None else is_repeatable,
+            is_repeatable is False,
+            is_held,
             on_reply,
             answer,
             loop.call_later(self._timeout, self._expire, ref),
@@ -89,7 +98,7 @@ class PendingCalls:
             self._waiting.appendleft(call)
         else:
             self._waiting.append(call)
-        self._pump()
+        self.send_waiting()
         return answer
 
     def connected(self, send: Callable[[str], None], pacer: Pacer) -> None:
@@ -97,13 +106,14 @@ class PendingCalls:
         self._send = send
         self._pacer = pacer
         self._trigger_pacer = Pacer(TRIGGERS_PER_WINDOW)
-        self._pump()
+        self.send_waiting()
 
     def disconnected(self) -> None:
         """The connection was lost: repeatable calls wait for the next one in their original order, and sent ones that are not
         repeatable fail.
         """
         self._send = None
+        self._is_ending = False
         self._cancel_pacing()
         for call in list(self._calls.values()):
             if call.is_sent and not call.is_repeatable:
@@ -121,9 +131,15 @@ class PendingCalls:
 
     def receive(self, event: Mapping[str, Any]) -> None:
         """Settles the call that an event answers, if any."""
+        if event.get("type") == "server_shutdown":
+            self._is_ending = True
         ref = event.get("ref")
         call = self._calls.get(ref) if isinstance(ref, str) else None
         if call is None:
+            return
+        if self._is_ending and event.get("type") == "error" and event.get("code") == "SHUTTING_DOWN" and not call.is_of_connection:
+            # It had no effect, so it counts as never sent. `disconnected` queues it for the next gateway.
+            call.is_sent = False
             return
         self._remove(call)
         if call.answer.done():
@@ -150,15 +166,19 @@ class PendingCalls:
             return QueueFullError(f"There is no connection, and the limit of {self._max_queued} waiting calls is reached.")
         return None
 
-    def _pump(self) -> None:
+    def send_waiting(self) -> None:
+        """Sends the waiting calls that are not held."""
         self._cancel_pacing()
-        while self._send is not None and self._waiting:
-            pacer = self._trigger_pacer if self._waiting[0].type == "trigger" else self._pacer
+        while self._send is not None:
+            call = next((call for call in self._waiting if call.is_held is None or not call.is_held()), None)
+            if call is None:
+                return
+            pacer = self._trigger_pacer if call.type == "trigger" else self._pacer
             wait = pacer.admit(time.monotonic())
             if wait > 0:
-                self._pacing = asyncio.get_running_loop().call_later(wait, self._pump)
+                self._pacing = asyncio.get_running_loop().call_later(wait, self.send_waiting)
                 return
-            call = self._waiting.popleft()
+            self._waiting.remove(call)
             call.is_sent = True
             self._send(call.text)
 

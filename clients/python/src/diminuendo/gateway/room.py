@@ -67,6 +67,8 @@ class JoinedRoom:
         """`seq` up to which all events were received; the cursor may be behind it."""
         self._stage: Literal["live", "joining", "behind", "ended"] = "live"
         """`joining` and `behind` ignore events, which the next join repeats. `behind` waits until the unread events are read."""
+        self._holds_calls = False
+        """Whether calls wait for the next join, before which the gateway would reject them."""
         self._attempt = 0
         """Number of the current join request. Responses to older ones are ignored."""
         self._failures = 0
@@ -129,7 +131,7 @@ class JoinedRoom:
         fields = {"roomId": self.id, "event": event, "data": data, "clientEventId": event_id}
         if meta is not None:
             fields["meta"] = dict(meta)
-        triggered: Triggered = await self._client.send("trigger", fields, is_repeatable=True)
+        triggered: Triggered = await self._client.send("trigger", fields, is_repeatable=True, is_held=lambda: self._holds_calls)
         return triggered
 
     async def subscribe(self, events: Sequence[str]) -> None:
@@ -140,12 +142,13 @@ class JoinedRoom:
         def keep(_: object) -> None:
             self._names = names
 
-        await self._client.send("subscribe_room", {"roomId": self.id, "events": names}, on_reply=keep)
+        await self._client.send("subscribe_room", {"roomId": self.id, "events": names}, is_held=lambda: self._holds_calls, on_reply=keep)
 
     async def leave(self) -> None:
         """Leaves the room. Unread events are dropped."""
         if self._stage == "ended":
             return
+        self._release_calls()
         left = self._client.send("leave_room", {"roomId": self.id}, is_repeatable=False)
         self._end(None, discards=True)
         # A lost connection has left all rooms.
@@ -202,11 +205,16 @@ class JoinedRoom:
             self._end(closed)
 
     def _pause(self) -> None:
-        """Ignores events and earlier join requests."""
+        """Ignores events and earlier join requests, and holds calls."""
+        self._holds_calls = True
         self._attempt += 1
         self._stage = "joining"
         if self._retry is not None:
             self._retry.cancel()
+
+    def _release_calls(self) -> None:
+        self._holds_calls = False
+        self._client.send_waiting()
 
     def _join(self) -> None:
         self._pause()
@@ -228,12 +236,13 @@ class JoinedRoom:
                 self._end(error)
 
         fields = {"roomId": self.id, "afterSeq": self._received, "epoch": self._joined["epoch"], "events": self._names}
-        # Urgent, so that it precedes the events that wait to be sent.
+        # Urgent, so that it precedes the calls that wait to be sent.
         self._client.send("join_room", fields, is_repeatable=False, is_urgent=True, on_reply=follow).add_done_callback(settled)
 
     def _on_joined(self, joined: RoomJoined) -> None:
         self._stage = "live"
         self._joined = joined
+        self._release_calls()
         if joined["resume"] == "reset":
             self._reset()
         size, present = joined["room"]["size"], _by_id(joined["participants"])
@@ -256,6 +265,7 @@ class JoinedRoom:
             return
         self._pause()
         self._stage = "ended"
+        self._release_calls()
         for remove in self._listeners:
             remove()
         _TAKEN[self._client].discard(self.id)
