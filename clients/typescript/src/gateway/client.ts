@@ -51,6 +51,7 @@ export class DiminuendoClient extends GatewayMethods {
     this.#renewal = new TokenRenewal(source, (token) => this.authenticate({ token }));
     this.forHandles = {
       call: (type, fields, callOptions) => this.#call(type, fields, callOptions),
+      sendWaiting: () => this.#calls.sendWaiting(),
       getHistory: (fields) => this.getHistory(fields),
       getEvents: (fields) => this.getEvents(fields),
       retryDelay: (attempt) => backoff(attempt, delays, Math.random()),

@@ -13,6 +13,8 @@ export interface CallOptions<Reply> {
   readonly repeatable?: boolean;
   /** Whether to send the message before all waiting ones. It is exempt from the limit of waiting calls. */
   readonly urgent?: boolean;
+  /** Whether the message must wait although there is a connection. Call `sendWaiting` when that ends. */
+  readonly isHeld?: () => boolean;
   /** Called with the reply before any later event is processed. */
   readonly onReply?: (reply: Reply) => void;
 }
@@ -24,6 +26,7 @@ interface PendingCall {
   repeatable: boolean;
   /** Whether the caller sends it again itself on the next connection. */
   readonly isOfConnection: boolean;
+  readonly isHeld: (() => boolean) | undefined;
   readonly onReply: ((reply: never) => void) | undefined;
   readonly resolve: (reply: never) => void;
   readonly reject: (error: Error) => void;
@@ -83,6 +86,7 @@ export class PendingCalls {
         json,
         repeatable: options.repeatable ?? isRead(type, fields),
         isOfConnection: options.repeatable === false,
+        isHeld: options.isHeld,
         onReply: options.onReply,
         resolve,
         reject,
@@ -92,7 +96,7 @@ export class PendingCalls {
       this.#calls.set(ref, call);
       if (options.urgent) this.#waiting.unshift(call);
       else this.#waiting.push(call);
-      this.#sendWaiting();
+      this.sendWaiting();
     });
   }
 
@@ -101,7 +105,7 @@ export class PendingCalls {
     this.#send = send;
     this.#pacer = pacer;
     this.#triggerPacer = new Pacer(LIMITS.triggersPerWindow);
-    this.#sendWaiting();
+    this.sendWaiting();
   }
 
   /**
@@ -152,17 +156,19 @@ export class PendingCalls {
     });
   }
 
-  #sendWaiting(): void {
+  /** Sends the waiting calls that are not held. */
+  sendWaiting(): void {
     clearTimeout(this.#pacing);
     while (this.#send !== null) {
-      const [call] = this.#waiting;
+      const index = this.#waiting.findIndex(({ isHeld }) => !isHeld?.());
+      const call = this.#waiting[index];
       if (call === undefined) return;
       const wait = (call.type === "trigger" ? this.#triggerPacer : this.#pacer).admit(performance.now());
       if (wait > 0) {
-        this.#pacing = setTimeout(() => this.#sendWaiting(), wait);
+        this.#pacing = setTimeout(() => this.sendWaiting(), wait);
         return;
       }
-      this.#waiting.shift();
+      this.#waiting.splice(index, 1);
       call.sent = true;
       this.#send(call.json);
     }

@@ -61,6 +61,8 @@ export interface JoinedSession {
 /** The client as used by a joined session. */
 export interface SessionClient extends Pick<GatewayMethods, "getHistory" | "getEvents"> {
   call<Type extends MessageType>(type: Type, fields: Fields<Type>, options?: CallOptions<ReplyTo<Type>>): Promise<ReplyTo<Type>>;
+  /** Sends the calls that are no longer held. */
+  sendWaiting(): void;
   /** Returns the delay before the next attempt to rejoin, in ms. */
   retryDelay(attempt: number): number;
   /** Removes an ended session. Returns whether no other handle of the session remains. */

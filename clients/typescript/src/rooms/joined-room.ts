@@ -34,6 +34,8 @@ export class JoinedRoom {
   #received: number;
   /** `joining` and `behind` ignore events, which the next join repeats. `behind` waits until the unread events are read. */
   #stage: "live" | "joining" | "behind" | "ended" = "live";
+  /** Whether calls wait for the next join, before which the gateway would reject them. */
+  #holdsCalls = false;
   /** Number of the current join request. Responses to older ones are ignored. */
   #attempt = 0;
   #failures = 0;
@@ -125,7 +127,7 @@ export class JoinedRoom {
   async trigger(event: string, data: unknown = null, { clientEventId = randomId(), meta }: TriggerOptions = {}): Promise<Triggered> {
     this.#assertOpen();
     const fields = { roomId: this.id, event, data, clientEventId, ...(meta === undefined ? {} : { meta }) };
-    return this.#client.forHandles.call("trigger", fields, { repeatable: true });
+    return this.#client.forHandles.call("trigger", fields, { repeatable: true, isHeld: () => this.#holdsCalls });
   }
 
   /** Replaces the names of the events to receive; `*` for all. @throws RoomEndedError */
@@ -135,12 +137,13 @@ export class JoinedRoom {
     const onReply = () => {
       this.#names = names;
     };
-    await this.#client.forHandles.call("subscribe_room", { roomId: this.id, events: names }, { onReply });
+    await this.#client.forHandles.call("subscribe_room", { roomId: this.id, events: names }, { isHeld: () => this.#holdsCalls, onReply });
   }
 
   /** Leaves the room. Unread events are dropped. */
   async leave(): Promise<void> {
     if (this.#stage === "ended") return;
+    this.#releaseCalls();
     // Requested first, so that it precedes a new join by a listener. A failure is ignored: a lost connection has left all rooms.
     const left = this.#client.forHandles.call("leave_room", { roomId: this.id }, { repeatable: false }).catch(() => undefined);
     this.#end(null, true);
@@ -169,11 +172,17 @@ export class JoinedRoom {
     else this.#pause();
   }
 
-  /** Ignores events and earlier join requests. */
+  /** Ignores events and earlier join requests, and holds calls. */
   #pause(): void {
+    this.#holdsCalls = true;
     this.#attempt++;
     this.#stage = "joining";
     clearTimeout(this.#retry);
+  }
+
+  #releaseCalls(): void {
+    this.#holdsCalls = false;
+    this.#client.forHandles.sendWaiting();
   }
 
   #join(): void {
@@ -181,7 +190,7 @@ export class JoinedRoom {
     const attempt = this.#attempt;
     const fields = { roomId: this.id, afterSeq: this.#received, epoch: this.#joined.epoch, events: this.#names };
     const onReply = (joined: RoomJoined) => attempt === this.#attempt && this.#onJoined(joined);
-    // Urgent, so that it precedes the events that wait to be sent.
+    // Urgent, so that it precedes the calls that wait to be sent.
     this.#client.forHandles.call("join_room", fields, { repeatable: false, urgent: true, onReply }).catch((error: Error) => {
       if (attempt !== this.#attempt || error instanceof ConnectionLostError) return;
       if (!(error instanceof GatewayError)) this.#retryLater(0);
@@ -193,6 +202,7 @@ export class JoinedRoom {
   #onJoined(joined: RoomJoined): void {
     this.#stage = "live";
     this.#joined = joined;
+    this.#releaseCalls();
     if (joined.resume === "reset") this.#reset();
     const missed = missedPresence(this.#people, joined);
     if (missed !== null) this.#onPresence(missed);
@@ -212,6 +222,7 @@ export class JoinedRoom {
     if (this.#stage === "ended") return;
     this.#pause();
     this.#stage = "ended";
+    this.#releaseCalls();
     for (const remove of this.#listeners) remove();
     TAKEN.get(this.#client)?.delete(this.id);
     this.#stream.end(error, discards);
