@@ -191,8 +191,9 @@ test("a call that a gateway rejects after it has announced its shutdown is sent 
   const second = await gateway.open();
   const repeated = await second.next("create_session");
   expect(repeated).toMatchObject({ name: "late" });
-  second.refuse(repeated, "AGENT_NOT_FOUND");
-  await expect(late).rejects.toMatchObject({ code: "AGENT_NOT_FOUND" });
+  // There it may have taken effect.
+  second.close(CLOSE_CODES.SHUTDOWN);
+  await expect(late).rejects.toBeInstanceOf(ConnectionLostError);
 });
 
 test.each(["before welcome", "after welcome", "after authenticate"])("a connection that is lost %s is tried again", async (moment) => {

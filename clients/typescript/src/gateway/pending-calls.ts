@@ -23,7 +23,7 @@ interface PendingCall {
   readonly ref: string;
   readonly type: MessageType;
   readonly json: string;
-  repeatable: boolean;
+  readonly repeatable: boolean;
   /** Whether the caller sends it again itself on the next connection. */
   readonly isOfConnection: boolean;
   readonly isHeld: (() => boolean) | undefined;
@@ -137,8 +137,8 @@ export class PendingCalls {
     const call = "ref" in event && event.ref !== undefined ? this.#calls.get(event.ref) : undefined;
     if (call === undefined) return;
     if (this.#isEnding && event.type === "error" && event.code === "SHUTTING_DOWN" && !call.isOfConnection) {
-      // It had no effect, so the next gateway gets it.
-      call.repeatable = true;
+      // It had no effect, so it waits for the next connection like one that was never sent.
+      call.sent = false;
       return;
     }
     this.#settle(call, () => {
