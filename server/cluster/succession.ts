@@ -41,8 +41,9 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
   const links = await holdHosts(sockets, formerLineage);
   try {
     const keys = [...links.values()].flatMap(({ former }) => [...former.keys()].map(sessionKey));
-    // Also those that have lost their socket.
-    if (keys.length === 0 && formerId !== id) killProcessesOf(hostMarker(formerLineage));
+    // Kills also the hosts that have lost their socket.
+    const spared = keys.length === 0 ? [] : [...links.keys()].map((name) => hostMarker(formerLineage, name));
+    if (formerId !== id) killProcessesOf(hostMarker(formerLineage), spared);
     if (formerId !== id) await membership.succeed(formerId, keys);
     await writeFile(file, `${id}\n`);
     const claims = await query<Claim>('SELECT key, tenant_id AS "tenantId" FROM claims WHERE owner = $1', [id]);

@@ -83,8 +83,9 @@ describe.runIf(process.platform === "linux")("the guard of agents", () => {
     const pids = [group.pid as number];
     for await (const line of createInterface({ input: group.stdout })) if (line === "" || pids.push(Number(line)) > 2) break;
     killProcessesOf(marker.slice(0, -1));
+    killProcessesOf(marker, [`${marker}/agents`]);
     expect(await Promise.all(pids.map(stateOf))).toEqual(["running", "running"]);
-    killProcessesOf(marker);
+    killProcessesOf(marker, [`${marker}/other`]);
     await untilAll(pids, "ended");
   });
 

@@ -13,9 +13,12 @@ const ROUNDS = 10;
 export class GuardedProcesses {
   readonly groups = new Set<number>();
   readonly #marker: string;
+  readonly #spared: readonly string[];
 
-  constructor(marker: string) {
-    this.#marker = `${MARKER}=${marker}`;
+  /** @param spared markers below it that do not count */
+  constructor(marker: string, spared: readonly string[] = []) {
+    this.#marker = marker;
+    this.#spared = spared;
   }
 
   /** Stops all processes. Returns the IDs that the search has found. */
@@ -50,7 +53,7 @@ export class GuardedProcesses {
 
   #find(): Set<number> {
     const all = processTable();
-    const isMarker = (variable: string) => variable === this.#marker || variable.startsWith(`${this.#marker}/`);
+    const isMarker = (variable: string) => includes(this.#marker, variable) && !this.#spared.some((spared) => includes(spared, variable));
     const roots = all.filter(({ id, session }) => this.groups.has(session) || read(id, "environ").split("\0").some(isMarker));
     const found = new Set(roots.map(({ id }) => id));
     const children = Map.groupBy(all, ({ parent }) => parent);
@@ -66,9 +69,14 @@ export function hostMarker(lineage: string, name?: string): string {
   return name === undefined ? `hosts/${lineage}` : `hosts/${lineage}/${name}`;
 }
 
-/** Kills what a gateway or an agent host has on this machine. @param marker ID of the gateway, or a `hostMarker` */
-export function killProcessesOf(marker: string): void {
-  new GuardedProcesses(marker).kill();
+/** Kills what a gateway or an agent host has on this machine. See `GuardedProcesses`. @param marker ID of the gateway, or a `hostMarker` */
+export function killProcessesOf(marker: string, spared?: readonly string[]): void {
+  new GuardedProcesses(marker, spared).kill();
+}
+
+/** Whether an entry of an environment is a marker, or one below it. */
+function includes(marker: string, variable: string): boolean {
+  return `${variable}/`.startsWith(`${MARKER}=${marker}/`);
 }
 
 /** Lists all processes. Each guarded group has a session of the same ID, which also contains the jobs of its shells. */
