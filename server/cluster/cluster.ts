@@ -98,7 +98,7 @@ export class Cluster implements Gateways {
     this.logs = storage.logs;
     this.hosts = parts.inheritance.hosts;
     this.claims = new Claims(id, database, fence, parts.inheritance.claims);
-    this.adoption = new Adoption(database, this.claims, log);
+    this.adoption = new Adoption(database, this.claims, () => storage.disk.hasRoom(), log);
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#snapshots = new Snapshots({ database, changes, copies, local });

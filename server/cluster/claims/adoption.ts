@@ -25,9 +25,12 @@ export class Adoption {
   readonly #log: Logger;
   readonly #resumers = new Map<string, (claim: Claim) => Promise<void>>();
   readonly #runs = new Coalesced(() => this.#adoptAll());
+  readonly #hasRoom: () => Promise<boolean>;
   #isOn = false;
 
-  constructor(database: Database, claims: Claims, log: Logger) {
+  /** @param hasRoom whether the disk has room for the copies of what is adopted */
+  constructor(database: Database, claims: Claims, hasRoom: () => Promise<boolean>, log: Logger) {
+    this.#hasRoom = hasRoom;
     this.#database = database;
     this.#claims = claims;
     this.#log = log;
@@ -70,7 +73,7 @@ export class Adoption {
   async #adoptAll(): Promise<void> {
     while (this.#isOn) {
       const orphans = await this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()]]);
-      if (orphans.length === 0 || !this.#isOn) return;
+      if (orphans.length === 0 || !(await this.#hasRoom()) || !this.#isOn) return;
       await Promise.all(orphans.map((claim) => this.#adopt(claim)));
     }
   }

@@ -47,9 +47,9 @@ onLinux("a gateway with a full disk rejects writes, knows what others change, an
   expect(await cluster.query("SELECT FROM gateways WHERE gone")).toEqual([]);
 });
 
-test("a gateway whose disk stays full leaves, but only if another one can take over", async () => {
+test("a gateway whose disk stays full leaves, but only if another one has room; it takes nothing over meanwhile", async () => {
   const cluster = await startTestCluster();
-  const { storage, fence, config } = (await cluster.start()).cluster;
+  const { storage, fence, config, membership, adoption, claims } = (await cluster.start()).cluster;
   const close = vi.spyOn(fence, "close").mockReturnValue();
   const fullMs = vi.spyOn(storage.disk, "fullMs", "get").mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs + 1);
   const check = vi.spyOn(storage.disk, "check").mockRejectedValue(new StorageError("full", "The disk is full."));
@@ -59,10 +59,22 @@ test("a gateway whose disk stays full leaves, but only if another one can take o
   };
   await nextLook();
   fullMs.mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs);
-  await cluster.start();
+  const lost = await cluster.start();
+  const key = `session/${await (await lost.connect()).createSession()}`;
+  await nextLook();
+  await cluster.declareGone(lost);
+  await membership.refresh();
+  await adoption.run();
+  expect(claims.keys).not.toContain(key);
+  const other = await cluster.start();
+  await until("the gateway with room has taken over", async () => [...other.cluster.claims.keys].includes(key));
+
+  const checkOfOther = vi.spyOn(other.cluster.storage.disk, "check").mockRejectedValue(new StorageError("full", "The disk is full."));
+  fullMs.mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs + 1);
+  await nextLook();
   await nextLook();
   expect(close).not.toHaveBeenCalled();
-  fullMs.mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs + 1);
+  checkOfOther.mockRestore();
   await until("the gateway leaves", async () => close.mock.calls.length > 0);
   expect(close).toHaveBeenCalledWith("the disk stays full", expect.any(StorageError));
   check.mockRestore();

@@ -48,6 +48,17 @@ export class LocalDisk {
     return this.#probing.run();
   }
 
+  /** Like `check`. @throws StorageError if the disk has another fault */
+  async hasRoom(): Promise<boolean> {
+    try {
+      await this.check();
+      return true;
+    } catch (error) {
+      if (toStorageError(error).failure !== "full") throw error;
+      return false;
+    }
+  }
+
   markFull(): void {
     if (this.#fullSince !== null) return;
     this.#fullSince = performance.now();
