@@ -14,6 +14,8 @@ npm run conformance:cluster -- [--only PATTERN]... [--steady | --replaced]
   --only PATTERN  selects checks, as for npm run conformance
   --steady        runs only the first pass
   --replaced      runs only the second pass
+
+On a busy machine, set TAKEOVER_TIME=600000, so that slow gateways are not declared gone.
 `;
 
 const flag = { type: "boolean", default: false } as const;
@@ -34,6 +36,7 @@ if (values.help) {
       spec,
       postgresUrl: postgres.url(),
       only: values.only,
+      takeoverTime: process.env["TAKEOVER_TIME"],
       ...(replacements === undefined ? {} : { replacements }),
       onResult: (result) => print(lineOf(spec, result)),
       onRepeat: ({ check, what }) => print(`↻ ${check.id} has met a drain, and runs again: ${what}`),

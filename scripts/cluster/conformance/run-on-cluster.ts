@@ -18,6 +18,8 @@ export interface ClusterRun {
   readonly only: readonly string[];
   /** File for the exit codes of replaced gateways. Without it, none is replaced. */
   readonly replacements?: string;
+  /** `TAKEOVER_TIME`, if not the default. */
+  readonly takeoverTime?: string | undefined;
   readonly onResult?: (result: ReportedOutcome) => void;
   /** Called before a check is repeated because a replacement has disconnected it. */
   readonly onRepeat?: (outcome: Outcome) => void;
@@ -32,12 +34,14 @@ const SIGNS_OF_DRAIN =
   /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
 
 /** Runs checks of the conformance suite with each connection to another of three gateways. */
-export async function runOnCluster({ spec, postgresUrl, only, replacements, onResult, onRepeat }: ClusterRun): Promise<ReportedOutcome[]> {
+export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
+  const { spec, postgresUrl, only, replacements, takeoverTime, onResult, onRepeat } = run;
   const profiles = spec.profiles.filter((profile) => !profile.startsWith("concordance"));
   const expected = JSON.parse(await readFile(EXPECTED, "utf8")) as ExpectedFailure[];
   const replace = replacements === undefined ? [] : ["--replace", replacements];
+  const takeover = takeoverTime === undefined ? [] : ["--takeover", takeoverTime];
   const lasting = new WeakSet<Needs>();
-  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace], lasting);
+  const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace, ...takeover], lasting);
   const asLasting = (check: Check): Check => {
     const needs = { ...check.needs };
     lasting.add(needs);

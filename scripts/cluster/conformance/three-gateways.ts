@@ -17,6 +17,7 @@ import { type Gateway, Replacement } from "./replacement.ts";
  * data folder of each that was killed, as their supervisors would.
  *
  * --postgres URL   the server on which the database is created
+ * --takeover MS    TAKEOVER_TIME, if not the default
  * --replace FILE   replaces the gateways one by one, and appends a line for each to the file: its exit code, then its last output
  */
 
@@ -31,7 +32,9 @@ const DRAIN_MS = 20_000;
 /** Number of characters of a gateway's output that a report of its failure has. */
 const KEPT_OUTPUT = 2000;
 
-const { values: options } = parseArgs({ options: { postgres: { type: "string", default: "" }, replace: { type: "string" } } });
+const { values: options } = parseArgs({
+  options: { postgres: { type: "string", default: "" }, replace: { type: "string" }, takeover: { type: "string" } },
+});
 const { DATA_DIR: folder = "", PORT: port = "0" } = process.env;
 const exits: Promise<number>[] = [];
 let isEnding = false;
@@ -76,7 +79,7 @@ async function foldersOfKilled(): Promise<string[]> {
   for (const { id } of await queryOnce<{ id: string }>(databaseUrl, "SELECT gateway AS id FROM beats")) {
     const name = folders.get(id);
     if (name !== undefined) found.push(join(folder, name));
-    // It was killed while it joined. Waiting for a takeover would need a TAKEOVER_TIME that a busy machine exceeds.
+    // It was killed while it joined. A takeover may take longer than the check.
     else await queryOnce(databaseUrl, DECLARE_GONE, [id, null, id]);
   }
   return found;
@@ -89,7 +92,7 @@ async function startGateway(dataDir = join(folder, `${DATA_PREFIX}${randomUUID()
     PEER_KEY: "conformance-".repeat(3),
     DRAIN_DELAY: String(DRAIN_DELAY_MS),
     DRAIN_TIME: String(DRAIN_MS),
-    TAKEOVER_TIME: "600000",
+    ...(options.takeover === undefined ? {} : { TAKEOVER_TIME: options.takeover }),
   };
   const env = { ...process.env, ...cluster, PORT: "0", DATA_DIR: dataDir };
   const child = spawn(process.execPath, [GATEWAY], { env, stdio: "pipe" });
