@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual } from "../../runner/connection.ts";
 import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
@@ -61,11 +62,13 @@ export const CONFIG_CHECKS: Check[] = [
     async run(context) {
       const writer = await openAcp(context, "ACP-CONFIG-6");
       const { revision = 0 } = await resultOf(writer, "config/list", { scope: "tenant" }, "ACP-CONFIG-6");
-      const writing = (async () => {
-        for (let value = 0; value < CHANGES; value += 1) {
-          await resultOf(writer, "config/set", { scope: "tenant", key: `k${value % 7}`, value }, "ACP-CONFIG-6");
-        }
-      })();
+      const writing = awaitedLater(
+        (async () => {
+          for (let value = 0; value < CHANGES; value += 1) {
+            await resultOf(writer, "config/set", { scope: "tenant", key: `k${value % 7}`, value }, "ACP-CONFIG-6");
+          }
+        })(),
+      );
       writing.catch(() => undefined);
       const wanted = Array.from({ length: CHANGES }, (_, at) => at);
       await Promise.all(

@@ -105,12 +105,6 @@ export async function allChanges(
   }
 }
 
-/** Marks a promise that is awaited later, so that its rejection is not reported as unhandled until then. */
-export function awaitedLater<T>(work: Promise<T>): Promise<T> {
-  work.catch(() => undefined);
-  return work;
-}
-
 /** Returns `count` writes to one namespace. Each writes a number to a key of its own. */
 export function numberedWrites(namespace: string, count: number, from = 0): CallOf[] {
   return Array.from({ length: count }, (_, index) => {

@@ -1,11 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual } from "../../runner/connection.ts";
 import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
-import { allChanges, allEntries, awaitedLater, openStream } from "./calls.ts";
+import { allChanges, allEntries, openStream } from "./calls.ts";
 import { NODES, rolesOf } from "./nodes.ts";
 import { Writer } from "./writer.ts";
 

@@ -1,3 +1,4 @@
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
@@ -5,7 +6,7 @@ import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
 import { limitFileSize } from "../../target/full-disk.ts";
 import type { Json } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
-import { awaitedLater, callAll, numberedWrites, openStream } from "./calls.ts";
+import { callAll, numberedWrites, openStream } from "./calls.ts";
 import { rolesOf } from "./nodes.ts";
 
 /** File size limit that simulates a full disk: a file cannot grow beyond its first page. */

@@ -1,9 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { awaitedLater, callAll, nextChange, numberedWrites, openStream } from "./calls.ts";
+import { callAll, nextChange, numberedWrites, openStream } from "./calls.ts";
 
 const WATCHERS = 8;
 const WRITES = 600;

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
@@ -67,14 +68,16 @@ export const LIMIT_CHECKS: readonly Check[] = [
       const turnId = await runTurn(connection, sessionId, Array.from({ length: pieces }, () => `line ${PIECE_KIB}`).join("\n"));
       const other = await context.connect("stranger");
       let isOver = false;
-      const besides = (async () => {
-        for (; !isOver; await delay(POLL_MS)) {
-          const asked = performance.now();
-          verifyMatch({ type: "pong" }, await other.ask({ type: "ping" }, "WS-AGENT-1", TURN_MS), "WS-AGENT-1");
-          const took = Math.round(performance.now() - asked);
-          verify(took < PROMPT_MS, "WS-AGENT-1", "Other clients were delayed.", took);
-        }
-      })();
+      const besides = awaitedLater(
+        (async () => {
+          for (; !isOver; await delay(POLL_MS)) {
+            const asked = performance.now();
+            verifyMatch({ type: "pong" }, await other.ask({ type: "ping" }, "WS-AGENT-1", TURN_MS), "WS-AGENT-1");
+            const took = Math.round(performance.now() - asked);
+            verify(took < PROMPT_MS, "WS-AGENT-1", "Other clients were delayed.", took);
+          }
+        })(),
+      );
       const { lastSeq, status } = await settled(connection, LONG_TURN_MS).finally(() => {
         isOver = true;
       });

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 
@@ -56,13 +57,15 @@ export const RATE_CHECKS: readonly Check[] = [
       const [flood, hasty] = await Promise.all([context.connect(), context.connect()]);
       const began = performance.now();
       const deadline = began + (windows + 3) * window;
-      const haste = (async () => {
-        for (let turn = 0; turn < windows / 2; turn += 1) {
-          const served = await burst(hasty, most + 1);
-          verifyEqual(served, most, "WS-RATE-1", "Wrong number of accepted messages.");
-          await delay(2 * window);
-        }
-      })();
+      const haste = awaitedLater(
+        (async () => {
+          for (let turn = 0; turn < windows / 2; turn += 1) {
+            const served = await burst(hasty, most + 1);
+            verifyEqual(served, most, "WS-RATE-1", "Wrong number of accepted messages.");
+            await delay(2 * window);
+          }
+        })(),
+      );
       // Awaited below. Handle its rejection until then, so that it does not end the process.
       haste.catch(() => undefined);
       const sending = setInterval(() => flood.send({ type: "ping" }), FLOOD_MS);

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
@@ -41,7 +42,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
     async run(context) {
       const { connection, sessionId, turnId } = await streaming(context);
       const joiners: { connection: Connection; afterSeq: number }[] = [];
-      const ending = endOf(connection, turnId);
+      const ending = awaitedLater(endOf(connection, turnId));
       for (let index = 0; index < JOINERS; index += 1) {
         const joiner = await context.connect();
         const afterSeq = Math.max(0, Number(eventsOf(context, connection.frames, sessionId).at(-1)?.["seq"] ?? 0) - 3 * index);
@@ -106,12 +107,14 @@ export const REPLAY_CHECKS: readonly Check[] = [
       if (first === undefined || second === undefined || third === undefined) return;
       const sessionId = await createSession(first, "scripted");
       for (const connection of connections) await join(connection, sessionId);
-      const acting = [first, second, third].map(async (connection) => {
-        const turns: string[] = [];
-        for (let turn = 0; turn < TURNS; turn += 1)
-          turns.push(await runTurn(connection, sessionId, `say ${turn}\ntool t`, { whenBusy: "queue" }));
-        return turns;
-      });
+      const acting = [first, second, third]
+        .map(async (connection) => {
+          const turns: string[] = [];
+          for (let turn = 0; turn < TURNS; turn += 1)
+            turns.push(await runTurn(connection, sessionId, `say ${turn}\ntool t`, { whenBusy: "queue" }));
+          return turns;
+        })
+        .map(awaitedLater);
       const turns = (await Promise.all(acting)).flat();
       const hasEnded = (turnId: string) => first.frames.some((frame) => frame["turnId"] === turnId && ENDS.includes(String(frame["type"])));
       while (!turns.every(hasEnded)) await first.next("WS-TURN-2", TURN_MS);
