@@ -1,3 +1,4 @@
+import { writeSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError, toStorageError } from "../../../log/storage-error.ts";
@@ -108,7 +109,8 @@ export class LocalDisk {
 
   async #append(bytes: Buffer): Promise<void> {
     this.#file ??= await open(this.#path, "w");
-    const { bytesWritten } = await this.#file.write(bytes, 0, bytes.length, this.#size);
+    // Only into the page cache. A round trip to another thread before each commit would take longer.
+    const bytesWritten = writeSync(this.#file.fd, bytes, 0, bytes.length, this.#size);
     this.#size += bytesWritten;
     if (this.#size >= PROBES_BYTES || bytesWritten < bytes.length) {
       await this.#file.truncate(0);
