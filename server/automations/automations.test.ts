@@ -46,7 +46,7 @@ test("runs that overlap are skipped, queued or allowed", async () => {
   const runs = [await acme.run(allowing.id), await acme.run(allowing.id)];
   const turns = [await agents.next(), await agents.next()];
   for (const both of turns) both.complete();
-  for (const { id } of runs) await acme.until("succeeded", id);
+  for (const { id } of runs.toReversed()) await acme.until("succeeded", id);
 });
 
 test("all runs continue one session if the automation has its own, until it is archived", async () => {

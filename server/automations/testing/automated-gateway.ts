@@ -20,6 +20,8 @@ export class AutomatedGateway {
   readonly agents: ScriptedAgents;
   /** A connection of Ada. */
   readonly watcher: TestClient;
+  /** Runs that have changed while a test was waiting for another one. */
+  readonly #changed = new Set<string>();
 
   private constructor(gateway: TestGateway, agents: ScriptedAgents, watcher: TestClient) {
     this.gateway = gateway;
@@ -55,9 +57,12 @@ export class AutomatedGateway {
   /** Waits until a run has a status. Returns it. */
   async until(status: RunStatus, runId?: string): Promise<RecordedRun> {
     for (;;) {
-      const event = await this.watcher.next("automation_run");
-      if (runId !== undefined && event.runId !== runId) continue;
-      const { body } = await this.call<RecordedRun>("GET", `${RUNS}/${event.runId}`);
+      const id = runId !== undefined && this.#changed.delete(runId) ? runId : (await this.watcher.next("automation_run")).runId;
+      if (runId !== undefined && id !== runId) {
+        this.#changed.add(id);
+        continue;
+      }
+      const { body } = await this.call<RecordedRun>("GET", `${RUNS}/${id}`);
       if (body.status === status) return body;
     }
   }
