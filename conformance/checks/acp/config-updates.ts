@@ -69,7 +69,6 @@ export const CONFIG_CHECKS: Check[] = [
           }
         })(),
       );
-      writing.catch(() => undefined);
       const wanted = Array.from({ length: CHANGES }, (_, at) => at);
       await Promise.all(
         Array.from({ length: SUBSCRIBERS }, async (_, at) => {

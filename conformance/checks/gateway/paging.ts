@@ -1,4 +1,3 @@
-import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
@@ -23,13 +22,11 @@ export const PAGING_CHECKS: readonly Check[] = [
     needs: {},
     async run(context) {
       const creators = await Promise.all(Array.from({ length: CREATORS }, () => context.connect()));
-      const creating = creators
-        .map(async (connection) => {
-          const ids: string[] = [];
-          for (let count = 0; count < SESSIONS / CREATORS; count += 1) ids.push(await createSession(connection, "echo"));
-          return ids;
-        })
-        .map(awaitedLater);
+      const creating = creators.map(async (connection) => {
+        const ids: string[] = [];
+        for (let count = 0; count < SESSIONS / CREATORS; count += 1) ids.push(await createSession(connection, "echo"));
+        return ids;
+      });
       const created = (await Promise.all(creating)).flat();
       const connection = await context.connect();
       for (const [limit, first] of [

@@ -66,8 +66,6 @@ export const RATE_CHECKS: readonly Check[] = [
           }
         })(),
       );
-      // Awaited below. Handle its rejection until then, so that it does not end the process.
-      haste.catch(() => undefined);
       const sending = setInterval(() => flood.send({ type: "ping" }), FLOOD_MS);
       try {
         const { code } = await flood.closed("WS-RATE-3", deadline - began);

@@ -107,14 +107,12 @@ export const REPLAY_CHECKS: readonly Check[] = [
       if (first === undefined || second === undefined || third === undefined) return;
       const sessionId = await createSession(first, "scripted");
       for (const connection of connections) await join(connection, sessionId);
-      const acting = [first, second, third]
-        .map(async (connection) => {
-          const turns: string[] = [];
-          for (let turn = 0; turn < TURNS; turn += 1)
-            turns.push(await runTurn(connection, sessionId, `say ${turn}\ntool t`, { whenBusy: "queue" }));
-          return turns;
-        })
-        .map(awaitedLater);
+      const acting = [first, second, third].map(async (connection) => {
+        const turns: string[] = [];
+        for (let turn = 0; turn < TURNS; turn += 1)
+          turns.push(await runTurn(connection, sessionId, `say ${turn}\ntool t`, { whenBusy: "queue" }));
+        return turns;
+      });
       const turns = (await Promise.all(acting)).flat();
       const hasEnded = (turnId: string) => first.frames.some((frame) => frame["turnId"] === turnId && ENDS.includes(String(frame["type"])));
       while (!turns.every(hasEnded)) await first.next("WS-TURN-2", TURN_MS);
