@@ -52,6 +52,17 @@ export class GatewayClient {
     await Promise.all([this.event("turn_complete"), this.request({ type: "run_turn", sessionId, text })]);
   }
 
+  /**
+   * Returns the number of events of a session.
+   *
+   * @throws Error if there are fewer than the agent has emitted, so that a figure would count events that were merged
+   */
+  async expectEvents(sessionId: string, emitted: number): Promise<number> {
+    const lastSeq = Number((await this.request({ type: "get_events", sessionId, limit: 1 }))["lastSeq"]);
+    if (lastSeq < emitted) throw new Error(`The log has ${lastSeq} events, although the agent emitted ${emitted}.`);
+    return lastSeq;
+  }
+
   close(): void {
     this.#waiting = [];
     this.#socket.terminate();

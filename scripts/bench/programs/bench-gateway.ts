@@ -29,10 +29,12 @@ class Fountain implements AgentInstance {
 
   async prompt({ text }: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
     const { events, perTick, size } = JSON.parse(text) as Order;
-    const data = "x".repeat(size);
+    const delta = "x".repeat(size);
+    output.emit({ type: "tool_call_start", toolCallId: "fountain", toolName: "write" });
     for (let sent = 0; sent < events; ) {
       for (let count = 0; count < perTick && sent < events; count++, sent++) {
-        output.emit({ type: "terminal.stream", terminalId: "fountain", stream: "stdout", data });
+        // Unlike text and terminal output, the gateway does not merge these events.
+        output.emit({ type: "tool_call_delta", toolCallId: "fountain", delta });
       }
       await output.ready();
       await nextTick();

@@ -10,6 +10,8 @@ import { type Figure, percentile, report } from "../result.ts";
 const CLIENTS = 1000;
 const TEXT = 100;
 const ROUNDS = 5;
+/** Events of the first turn, which shows what the clients have to wait for. */
+const SAMPLE_EVENTS = 50;
 
 /** Distribution of events over time. */
 interface Burst {
@@ -64,8 +66,9 @@ async function measureGateway({ perTick, events }: Burst, folder: string): Promi
   await load.next();
   const run = (count: number) =>
     driver.request({ type: "run_turn", sessionId, text: JSON.stringify({ events: count, perTick, size: TEXT }) });
-  await run(10);
+  await run(SAMPLE_EVENTS);
   const payload = await sampleEvent(driver, sessionId);
+  await driver.expectEvents(sessionId, SAMPLE_EVENTS);
   const rates: number[] = [];
   for (let round = 0; round <= ROUNDS; round++) {
     // Later events have longer numbers, so this is slightly less than the total.
@@ -114,7 +117,7 @@ async function sampleEvent(driver: GatewayClient, sessionId: string): Promise<st
   for (;;) {
     await rest();
     const { events } = (await driver.request({ type: "get_events", sessionId })) as unknown as { events: { type: string }[] };
-    const sample = events.find(({ type }) => type === "terminal.stream");
+    const sample = events.find(({ type }) => type === "tool_call_delta");
     if (sample !== undefined) return JSON.stringify(sample);
   }
 }

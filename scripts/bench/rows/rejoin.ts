@@ -18,7 +18,7 @@ await inTemporaryFolder(async (folder) => {
   const complete = driver.event("turn_complete");
   await driver.request({ type: "run_turn", sessionId, text: JSON.stringify({ events: EVENTS, perTick: 100, size: 40 }) });
   await complete;
-  const { lastSeq } = (await driver.request({ type: "get_events", sessionId, limit: 1 })) as unknown as { lastSeq: number };
+  const lastSeq = await driver.expectEvents(sessionId, EVENTS);
   const rates: number[] = [];
   for (let round = 0; round <= ROUNDS; round++) {
     const client = Program.start("rejoin-client.ts", [port, sessionId]);
