@@ -1,23 +1,29 @@
-import { spawn } from "node:child_process";
 import { readdir, writeFile } from "node:fs/promises";
 import { cpus, totalmem } from "node:os";
-import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { bundled } from "../../concordance/startup/bundle.js";
 import { bundleConcordance } from "../build/bundle.ts";
 import type { RowResult } from "./result.ts";
+import { runRow } from "./run-row.ts";
 import { lines, table } from "./table.ts";
 
 /*
  * npm run bench                     every row
  * npm run bench -- fan-out health   some rows
  * npm run bench -- --json FILE      the figures as JSON, too
+ * npm run bench -- --minutes 20     another time limit for each row
  */
 
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
 
-const { positionals, values } = parseArgs({ allowPositionals: true, options: { json: { type: "string" } } });
+const options = { json: { type: "string" }, minutes: { type: "string", default: "10" } } as const;
+const { positionals, values } = parseArgs({ allowPositionals: true, options });
+const minutes = Number(values.minutes);
+if (!(minutes > 0 && minutes <= 1440)) {
+  console.error(`--minutes must be above 0 and at most 1440, not "${values.minutes}".`);
+  process.exit(64);
+}
 const present = (await readdir(ROWS)).filter((name) => name.endsWith(".ts")).map((name) => name.slice(0, -3));
 const unknown = positionals.filter((name) => !present.includes(name));
 if (unknown.length > 0) {
@@ -29,7 +35,10 @@ if (bundled("process") === null) await bundleConcordance(fileURLToPath(new URL("
 const results: RowResult[] = [];
 for (const name of positionals.length > 0 ? positionals : present) {
   console.error(`${name} …`);
-  const result = await runRow(name);
+  const result = await runRow(`${ROWS}${name}.ts`, AbortSignal.timeout(Math.ceil(minutes * 60_000))).catch((error: Error) => {
+    process.exitCode = 1;
+    return { row: name, figures: [{ name: "failed", value: null, unit: "", note: error.message }] };
+  });
   results.push(result);
   console.error(lines(result).join("\n"));
 }
@@ -41,13 +50,3 @@ const machine = {
 };
 console.log(table(machine, results));
 if (values.json !== undefined) await writeFile(values.json, `${JSON.stringify({ machine, results }, null, 2)}\n`);
-
-/** Runs a row in a process of its own, so that rows do not share a heap. */
-async function runRow(name: string): Promise<RowResult> {
-  const child = spawn(process.execPath, [`${ROWS}${name}.ts`], { stdio: ["ignore", "pipe", "inherit"] });
-  let result: RowResult | undefined;
-  for await (const line of createInterface({ input: child.stdout })) result = JSON.parse(line) as RowResult;
-  if (result !== undefined) return result;
-  process.exitCode = 1;
-  return { row: name, figures: [{ name: "failed", value: null, unit: "", note: "its error is written above the table" }] };
-}

@@ -6,9 +6,6 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
-/** Time after which a measurement of the benchmark fails. The longest ones take four minutes. */
-const TIME_LIMIT_MS = 10 * 60_000;
-
 const started = new Set<ChildProcess>();
 
 /** Kills a process if the measurement fails. */
@@ -79,13 +76,14 @@ export class Program {
 /**
  * Runs a function with a temporary folder, which is removed afterwards.
  *
- * @param limitMs maximum duration
- * @throws Error if the function takes longer than a measurement may
+ * @param limitMs maximum duration; the rows of the benchmark get theirs from `runRow`
+ * @throws Error if the function takes longer than that
  */
-export async function inTemporaryFolder<T>(run: (folder: string) => Promise<T>, limitMs = TIME_LIMIT_MS): Promise<T> {
+export async function inTemporaryFolder<T>(run: (folder: string) => Promise<T>, limitMs?: number): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), "diminuendo-bench-"));
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
+    if (limitMs === undefined) return;
     timer = setTimeout(() => reject(new Error(`The measurement did not end within ${limitMs / 60_000} minutes.`)), limitMs);
   });
   try {

@@ -55,7 +55,7 @@ const figures = await inTemporaryFolder(async (folder) => {
   ];
   await gateway.end();
   return result;
-}, 900_000);
+});
 report({ row: "transfer", figures });
 process.exit(0);
 

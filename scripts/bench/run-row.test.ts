@@ -1,0 +1,40 @@
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { runRow } from "./run-row.ts";
+
+async function rowWith(source: string): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "row-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  await writeFile(join(folder, "row.cjs"), source);
+  return join(folder, "row.cjs");
+}
+
+test("the result of a row is its last line, and a row without one fails", async () => {
+  const { signal } = new AbortController();
+  const reporting = await rowWith(`console.log("warming up"); console.log('{"row":"a","figures":[]}');`);
+  expect(await runRow(reporting, signal)).toEqual({ row: "a", figures: [] });
+  await expect(runRow(await rowWith("process.exit(1);"), signal)).rejects.toThrow("no result");
+});
+
+test("a row that never ends fails at its time limit, and leaves neither processes nor files", async () => {
+  const server = createServer().listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const load = `net.connect(${(server.address() as AddressInfo).port}, "127.0.0.1").write(os.tmpdir())`;
+  const timeLimit = new AbortController();
+  const row = runRow(await rowWith(`require("child_process").spawn(process.execPath, ["-e", '${load}']);`), timeLimit.signal);
+  const [socket] = (await once(server, "connection")) as [Socket];
+  const folder = String((await once(socket, "data"))[0]);
+  expect(existsSync(folder)).toBe(true);
+
+  const closed = once(socket, "close");
+  timeLimit.abort();
+  await expect(row).rejects.toThrow("time limit");
+  await closed;
+  expect(existsSync(folder)).toBe(false);
+});
