@@ -33,7 +33,6 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["NewProject", "description", ""],
   ["NewAutomation", "session", "new"],
   ["NewAutomation", "triggers", []],
-  ["NewAutomation", "overlap", "skip"],
   ["NewAutomation", "catchUp", "one"],
   ["NewAutomation", "timeoutMinutes", 60],
   ["NewAutomation", "report", "never"],

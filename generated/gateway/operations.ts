@@ -1838,7 +1838,7 @@ export interface AutomationsCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
-  body: WithDefaults<NewAutomation, "session" | "triggers" | "overlap" | "catchUp" | "timeoutMinutes" | "report">;
+  body: WithDefaults<NewAutomation, "session" | "triggers" | "catchUp" | "timeoutMinutes" | "report">;
 }
 
 export type AutomationsCreateResult = { status: 201; body: Automation; headers: { location: string; etag: string } };

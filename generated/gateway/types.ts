@@ -3592,6 +3592,7 @@ export interface NewAutomation {
   triggers?: AutomationTriggers;
   /** Secret of the webhook trigger. Required for every scheme except `none`. */
   webhookSecret?: WebhookSecret;
+  /** By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`. */
   overlap?: OverlapPolicy;
   catchUp?: CatchUpPolicy;
   timeoutMinutes?: TimeoutMinutes;
@@ -3925,8 +3926,8 @@ export type OptionId = string;
 export type OptionValue = string;
 
 /**
- * Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. In any case, it is skipped if
- * 100 runs have not ended.
+ * Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not
+ * ended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.
  */
 export type OverlapPolicy = "skip" | "queue" | "allow";
 

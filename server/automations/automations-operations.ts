@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type * as rest from "../../generated/gateway/operations.ts";
-import type { Automation, AutomationPatch, PlannedRuns } from "../../generated/gateway/types.ts";
+import type { Automation, AutomationPatch, AutomationTrigger, OverlapPolicy, PlannedRuns } from "../../generated/gateway/types.ts";
 import { StorageError } from "../../log/storage-error.ts";
 import { omitUndefined } from "../foundation/omit-undefined.ts";
 import type { Call } from "../request/call.ts";
@@ -25,7 +25,7 @@ import {
 } from "./automation-store.ts";
 import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
 import { automationEtag, toAutomation, toRun, versionsIn } from "./present-automation.ts";
-import { addRun, cancelRun, mostOpenRuns, type RunStore } from "./run-store.ts";
+import { addRun, cancelRun, expectRuns, mostOpenRuns, type RunStore } from "./run-store.ts";
 import { nextSlots, type Timetable } from "./schedule.ts";
 import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
@@ -61,7 +61,8 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   async create({ body }: rest.AutomationsCreateInput, call: Call) {
     const { now } = this.#options;
     const { tenantId, userId } = call.membership;
-    const { name, webhookSecret, ...definition } = body;
+    const { name, webhookSecret, overlap = defaultOverlap(body.triggers), ...settings } = body;
+    const definition = { ...settings, overlap };
     requireActing(call.membership);
     await checkDefinition(definition, definition, tenantId, this.#options);
     const id = uuidv7();
@@ -143,8 +144,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       };
       const answer = { status: 202, body: toRun(run) } as const;
       // Another run may have begun or ended in the meantime.
-      const sql = "UPDATE automation_runs SET status = status WHERE id = ? AND status = ?";
-      const asExpected = { sql, params: [id, run.status], expectChanges: 1 };
+      const asExpected = expectRuns(1, id, run.status);
       const isDone = await this.#transact(call, [...statements, asExpected, ...call.keepAnswer(answer)], () => false);
       if (isDone) return answer;
       await this.#find(automationId, call);
@@ -265,6 +265,11 @@ function changedMeanwhile(): never {
 
 function plannedRuns(timetable: Timetable, now: number, count: number): PlannedRuns {
   return { items: nextSlots(timetable, now, count).map(({ time }) => new Date(time).toISOString()) };
+}
+
+/** Returns `queue` if skipping a run would lose an event or a request. A skipped planned run is made up for by the next one. */
+function defaultOverlap(triggers: readonly AutomationTrigger[]): OverlapPolicy {
+  return triggers.some(({ type }) => type === "event" || type === "webhook") ? "queue" : "skip";
 }
 
 function hasWebhook({ triggers }: Definition): boolean {

@@ -19,7 +19,7 @@ export interface RunInput {
 export const RUN_JOB: JobType<RunInput> = "automation.run";
 
 /** Maximum number of runs of an automation that have not ended. */
-const OPEN_RUNS = 100;
+export const OPEN_RUNS = 100;
 /** Number of runs of an automation that are kept. */
 const KEPT_RUNS = 1000;
 
@@ -131,6 +131,11 @@ export function addRun(
           ...(overlap === "allow" ? {} : { lane: `automations/${automationId}` }),
         })),
   ];
+}
+
+/** Returns a statement that fails its transaction unless the run has the status (`count` 1), or does not have it (0). */
+export function expectRuns(count: 0 | 1, id: string, status: RunStatus): Statement {
+  return { sql: "UPDATE automation_runs SET status = status WHERE id = ? AND status = ?", params: [id, status], expectChanges: count };
 }
 
 /** Returns the statements that record the start of a queued run. */

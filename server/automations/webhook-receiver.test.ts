@@ -3,9 +3,12 @@ import type { Automation, RecordedRunPage } from "../../generated/gateway/types.
 import { SIGNATURE_SECONDS, type SignedRequest } from "../security/signature-schemes.ts";
 import { received, SIGNERS } from "../security/testing/signers.ts";
 import { startTestGateway } from "../testing/test-gateway.ts";
+import { OPEN_RUNS } from "./run-store.ts";
+import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
 
 const SECRET = `whsec_${Buffer.from("a secret of thirty-two bytes ...").toString("base64")}`;
 const EVENT = JSON.stringify({ id: "evt_1", event_id: "Ev1" });
+const WEBHOOK = { type: "webhook", scheme: "none" };
 
 test("each service starts one run for a delivery, however often it sends it", async () => {
   const gateway = await startTestGateway();
@@ -93,4 +96,36 @@ test("a paused automation refuses new requests, and accepts those again that it 
   expect(await send("first")).toBe(202);
   expect((await gateway.request("POST", `/api/v1/automations/${id}/pause`)).status).toBe(200);
   expect([await send("first"), await send("second")]).toEqual([202, 409]);
+});
+
+test("an automation that events or webhooks start queues its runs, unless its creator chooses otherwise", async () => {
+  const acme = await AutomatedGateway.start();
+  const hourly = { type: "interval", seconds: 3600 };
+  const overlapOf = async (fields: object) => (await acme.create(fields)).overlap;
+  expect(await overlapOf({ triggers: [WEBHOOK] })).toBe("queue");
+  expect(await overlapOf({ triggers: [hourly, { type: "event", types: ["turn.failed"] }] })).toBe("queue");
+  expect(await overlapOf({ triggers: [hourly] })).toBe("skip");
+  expect(await overlapOf({})).toBe("skip");
+  const { id } = await acme.create({ triggers: [WEBHOOK], overlap: "skip" });
+  const changed = await acme.call<Automation>("PATCH", `${AUTOMATIONS}/${id}`, { triggers: [hourly, WEBHOOK] });
+  expect(changed.body.overlap).toBe("skip");
+});
+
+test("a full queue rejects a delivery, and accepts its repetition once a run has ended", async () => {
+  const acme = await AutomatedGateway.start();
+  const { id, webhookUrl = "" } = await acme.create({ triggers: [WEBHOOK] });
+  const deliver = (key: number) => fetch(webhookUrl, { method: "POST", headers: { "idempotency-key": String(key) } });
+  const newest = async () => (await acme.call<RecordedRunPage>("GET", `${AUTOMATIONS}/${id}/runs?limit=1`)).body.items[0];
+  for (let key = 0; key < OPEN_RUNS; key++) expect((await deliver(key)).status).toBe(202);
+  const last = await newest();
+
+  const rejected = await deliver(OPEN_RUNS);
+  expect([rejected.status, rejected.headers.get("retry-after")]).toEqual([429, "60"]);
+  expect((await deliver(0)).status).toBe(202);
+  expect(await newest()).toEqual(last);
+
+  (await acme.agents.next()).complete();
+  await acme.until("succeeded");
+  expect((await deliver(OPEN_RUNS)).status).toBe(202);
+  expect(await newest()).toMatchObject({ status: "queued", id: expect.not.stringMatching(last?.id ?? "") });
 });

@@ -1,4 +1,6 @@
 import { createHash, timingSafeEqual } from "node:crypto";
+import { v7 as uuidv7 } from "uuid";
+import { StorageError } from "../../log/storage-error.ts";
 import { parsedJson } from "../foundation/parsed-json.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../security/signature-schemes.ts";
@@ -6,7 +8,7 @@ import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { StoredAutomation } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
-import { addRun, type RunStore } from "./run-store.ts";
+import { addRun, expectRuns, type NewRun, OPEN_RUNS, type RunStore } from "./run-store.ts";
 import { textOfField } from "./template.ts";
 import type { SealedWebhooks, WebhookSecrets } from "./webhook-secrets.ts";
 
@@ -26,6 +28,9 @@ export interface WebhookAnswer {
   readonly body: string;
 }
 
+/** Time after which a sender should repeat a request that met a full queue. */
+const RETRY_AFTER_MS = 60_000;
+
 /** Headers that prompts may use. Others can contain secrets. */
 const SHOWN_HEADER = /^(?:x-(?!.*(?:signature|token|secret|forwarded|real-ip))|webhook-(?!signature)|user-agent$)/;
 
@@ -40,10 +45,11 @@ export class WebhookReceiver {
   /**
    * Handles a request to `/hooks/{automationId}/{secret}`.
    *
-   * @throws GatewayError NOT_FOUND for a wrong URL; AUTH_FAILED for a wrong signature; INVALID_STATE if the automation is paused
+   * @throws GatewayError NOT_FOUND for a wrong URL; AUTH_FAILED for a wrong signature; INVALID_STATE if the automation is paused;
+   *   RATE_LIMITED if its queue is full
    */
   async receive(automationId: string, secret: string, request: SignedRequest): Promise<WebhookAnswer> {
-    const { storage, runs, now } = this.#options;
+    const { runs, now } = this.#options;
     const { tenantId, automation, secrets } = await this.#find(automationId, secret);
     const trigger = automation.definition.triggers.find(({ type }) => type === "webhook");
     const scheme: SignatureScheme = trigger?.type === "webhook" ? trigger.scheme : "none";
@@ -55,15 +61,25 @@ export class WebhookReceiver {
     const conditions = (trigger?.type === "webhook" ? trigger.conditions : undefined) ?? [];
     const unmet = conditions.find(({ field, values }) => !values.includes(textOfField(field, input)));
     if (unmet !== undefined) return { status: 200, body: `No run was started: ${unmet.field} does not meet the condition.` };
-    const registry = { kind: "registry", tenantId } as const;
     if (automation.state === "paused") {
       // A service that missed the first answer would report an error for a request that was accepted.
       if (delivery !== null && (await runs.isDelivered(tenantId, automation.id, delivery))) return { status: 202, body: "" };
       throw new GatewayError("INVALID_STATE", "The automation is paused.");
     }
-    const run = { cause: "webhook", plannedAt: now(), input, delivery } as const;
-    await storage.transact(registry, addRun(automation, run, now()));
+    await this.#addRun(tenantId, automation, { id: uuidv7(), cause: "webhook", plannedAt: now(), input, delivery });
     return { status: 202, body: "" };
+  }
+
+  /** Adds a run. A full queue records nothing, so that a repetition of the delivery starts its run. */
+  async #addRun(tenantId: string, automation: StoredAutomation, run: NewRun & { id: string }): Promise<void> {
+    const isAccepted = automation.definition.overlap === "skip" ? [] : [expectRuns(0, run.id, "skipped")];
+    try {
+      await this.#options.storage.transact({ kind: "registry", tenantId }, [...addRun(automation, run, run.plannedAt), ...isAccepted]);
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      const message = `The automation has ${OPEN_RUNS} runs that have not ended. Deliver the request again later.`;
+      throw new GatewayError("RATE_LIMITED", message, { retryAfterMs: RETRY_AFTER_MS });
+    }
   }
 
   async #find(automationId: string, secret: string): Promise<{ tenantId: string; automation: StoredAutomation; secrets: WebhookSecrets }> {

@@ -150,8 +150,8 @@ enum AutomationSession {
 }
 
 /**
- * Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. In any case, it is skipped if
- * 100 runs have not ended.
+ * Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not
+ * ended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.
  */
 enum OverlapPolicy {
   skip,
@@ -289,7 +289,9 @@ model NewAutomation {
   /** Secret of the webhook trigger. Required for every scheme except `none`. */
   webhookSecret?: WebhookSecret;
 
-  overlap?: OverlapPolicy = OverlapPolicy.skip;
+  /** By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`. */
+  overlap?: OverlapPolicy;
+
   catchUp?: CatchUpPolicy = CatchUpPolicy.one;
   timeoutMinutes?: TimeoutMinutes = 60;
   report?: AutomationReport = AutomationReport.`never`;

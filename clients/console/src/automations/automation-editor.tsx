@@ -93,7 +93,7 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
           <NextRuns triggers={draft.triggers} />
         </section>
         <Choice label={text.report} value={draft.report} choices={entriesOf(text.reports)} onChange={(report) => change({ report })} />
-        <Limits draft={draft} onChange={change} />
+        <Limits draft={draft} isNew={automation === null} onChange={change} />
         <Problem message={problem} />
         <footer>
           <button type="submit" class="button primary" disabled={isBusy}>
@@ -108,13 +108,20 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
   );
 }
 
-function Limits({ draft, onChange }: { draft: Draft; onChange: (changes: Partial<Draft>) => void }): JSX.Element {
+interface LimitsProps {
+  draft: Draft;
+  isNew: boolean;
+  onChange: (changes: Partial<Draft>) => void;
+}
+
+function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
   const { overlap, catchUp, timeoutMinutes, maxCost } = draft;
+  const overlaps = [...(isNew ? [["", text.defaultOverlap] as const] : []), ...entriesOf(text.overlaps)];
   return (
     <details>
       <summary>{text.more}</summary>
       <FieldRow>
-        <Choice label={text.overlap} value={overlap} choices={entriesOf(text.overlaps)} onChange={(next) => onChange({ overlap: next })} />
+        <Choice label={text.overlap} value={overlap} choices={overlaps} onChange={(next) => onChange({ overlap: next })} />
         <Choice label={text.catchUp} value={catchUp} choices={entriesOf(text.catchUps)} onChange={(next) => onChange({ catchUp: next })} />
         <TextField
           label={text.timeout}

@@ -41,7 +41,8 @@ export interface Draft {
   readonly triggers: readonly AutomationTrigger[];
   readonly webhookSecret: string;
   readonly report: AutomationReport;
-  readonly overlap: OverlapPolicy;
+  /** Empty for the default of the gateway, which depends on the triggers. */
+  readonly overlap: OverlapPolicy | "";
   readonly catchUp: CatchUpPolicy;
   readonly timeoutMinutes: number;
   readonly maxCost: string;
@@ -49,7 +50,7 @@ export interface Draft {
 
 export const EMPTY: Draft = {
   ...{ name: "", isWorkflow: false, prompt: "", steps: [], agentType: "", projectId: "", session: "new", triggers: [], webhookSecret: "" },
-  ...{ report: "never", overlap: "skip", catchUp: "one", timeoutMinutes: 60, maxCost: "" },
+  ...{ report: "never", overlap: "", catchUp: "one", timeoutMinutes: 60, maxCost: "" },
 };
 
 /** Returns an automation, or an example of one, for the editor. Pure. */
@@ -69,7 +70,8 @@ export function creationOf(draft: Draft): NewAutomation {
   const { name, isWorkflow, prompt, agentType, projectId, session, triggers, webhookSecret } = draft;
   const { report, overlap, catchUp, timeoutMinutes, maxCost } = draft;
   return {
-    ...{ name: name.trim(), session, triggers: [...triggers], report, overlap, catchUp, timeoutMinutes },
+    ...{ name: name.trim(), session, triggers: [...triggers], report, catchUp, timeoutMinutes },
+    ...(overlap === "" ? {} : { overlap }),
     ...(isWorkflow ? { steps: stepsOf(draft.steps) } : { prompt }),
     ...(agentType === "" ? {} : { agentType }),
     ...(projectId === "" ? {} : { projectId }),

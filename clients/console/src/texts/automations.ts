@@ -202,6 +202,7 @@ export const automationsText = {
   } satisfies Record<AutomationReport, string>,
   more: "Limits and exceptions",
   overlap: "If the last run has not ended",
+  defaultOverlap: "Queue with events or webhooks, else skip",
   overlaps: {
     skip: "Skip the new one",
     queue: "Start the new one afterwards",

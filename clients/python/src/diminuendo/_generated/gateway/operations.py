@@ -6672,6 +6672,7 @@ class AutomationsOperations:
         - prompt: Prompt of each run. Required unless there are `steps`.
         - steps: Steps of a workflow, in place of `prompt`. They have sessions of their own for each run, whatever `session` is.
         - webhook_secret: Secret of the webhook trigger. Required for every scheme except `none`.
+        - overlap: By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.
         - max_cost: Maximum cost of a run in credits. By default there is no limit.
         """
         request = Request(

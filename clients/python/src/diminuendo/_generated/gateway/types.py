@@ -1233,8 +1233,8 @@ OverlapPolicy: TypeAlias = Literal[
     "queue",
     "allow",
 ]
-"""Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. In any case, it is skipped if
-100 runs have not ended.
+"""Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not
+ended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.
 """
 
 CatchUpPolicy: TypeAlias = Literal[
@@ -4133,6 +4133,7 @@ class NewAutomation(TypedDict):
     webhookSecret: NotRequired[WebhookSecret]
     """Secret of the webhook trigger. Required for every scheme except `none`."""
     overlap: NotRequired[OverlapPolicy]
+    """By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`."""
     catchUp: NotRequired[CatchUpPolicy]
     timeoutMinutes: NotRequired[TimeoutMinutes]
     report: NotRequired[AutomationReport]
