@@ -5,6 +5,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { LIMITS } from "../generated/concordance/limits.ts";
 import { rejectInvalidHttp } from "./api/client-errors.ts";
 import { ConditionalEntries } from "./api/conditional-entries.ts";
+import { hostNameOf } from "./api/dev-keys.ts";
 import { Entries } from "./api/entries.ts";
 import { createRequestListener } from "./api/http-server.ts";
 import { Keys } from "./api/keys.ts";
@@ -19,7 +20,7 @@ import { StreamCalls } from "./api/stream-calls.ts";
 import { StreamServer } from "./api/stream-server.ts";
 import { UpgradeHandler } from "./api/upgrade-handler.ts";
 import { Watches } from "./api/watches.ts";
-import { advertisedAddress, hostPort, type NodeOptions } from "./config/options.ts";
+import { advertisedAddress, hostPort, isLocalDevNode, type NodeOptions } from "./config/options.ts";
 import { dataLost } from "./errors/errors.ts";
 import { ConcordanceNode } from "./node/node.ts";
 import type { Logger } from "./observability/logger.ts";
@@ -144,6 +145,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   const raftServer = new PeerServer(peers, log);
   const rest: HttpServerOptions = {
     keys,
+    ...(isLocalDevNode(options) && { devKeyHosts: ["localhost", hostNameOf(address)] }),
     operations: restOperations({ node: started, entries: new ConditionalEntries(started, entries), membership, watches, metrics }),
     unavailableError,
     log,

@@ -59,6 +59,7 @@ class Secret {
   }
 }
 
-function bearer(authorization: string | undefined): string | null {
+/** Returns the key of an `Authorization` header. */
+export function bearer(authorization: string | undefined): string | null {
   return /^Bearer +(\S+) *$/i.exec(authorization ?? "")?.[1] ?? null;
 }

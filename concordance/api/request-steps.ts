@@ -5,6 +5,7 @@ import type { OperationResult } from "../../generated/runtime/operation-types.ts
 import type { ConcordanceError } from "../errors/concordance-error.ts";
 import type { Logger } from "../observability/logger.ts";
 import { checkAccess, unauthorized } from "./access.ts";
+import { checkDevKeyHost } from "./dev-keys.ts";
 import type { HttpCall } from "./http-call.ts";
 import type { Keys } from "./keys.ts";
 import { hasJsonBody, parseBody } from "./request-body.ts";
@@ -14,6 +15,8 @@ import { findRoute, type Match } from "./router.ts";
 
 export interface HttpServerOptions {
   readonly keys: Keys;
+  /** Host names for which the development keys are valid, besides IP addresses. All by default. */
+  readonly devKeyHosts?: readonly string[];
   readonly operations: Operations<HttpCall>;
   /** Returns the reason why the node rejects an operation, or null. Health, readiness and metrics are always served. */
   readonly unavailableError: (operation: string) => ConcordanceError | null;
@@ -76,10 +79,12 @@ export function textOf({ serializers }: RouteRow, { status, body }: OperationRes
   return serialize ? serialize(body as never) : JSON.stringify(body);
 }
 
-function authorize({ access, operation }: RouteRow, { headers }: RequestHead, { keys, unavailableError }: HttpServerOptions): void {
+function authorize({ access, operation }: RouteRow, { headers }: RequestHead, options: HttpServerOptions): void {
   if (access === "none") return;
+  const { keys, devKeyHosts, unavailableError } = options;
   const grant = keys.grantOf(headers.authorization);
   if (grant === null) throw unauthorized();
+  if (devKeyHosts !== undefined) checkDevKeyHost(headers, devKeyHosts);
   checkAccess(grant, access);
   const problem = operation === "Operations.metrics" ? null : unavailableError(operation);
   if (problem !== null) throw problem;

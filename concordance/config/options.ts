@@ -39,6 +39,8 @@ const NODE_ID = new RegExp(SCALARS.NodeId.pattern);
 const ADDRESS = new RegExp(SCALARS.Address.pattern);
 const DEV_API_KEY = "dev";
 const DEV_AGENT_KEY = "dev-agent";
+/** Keys that a node has by default in development. */
+export const DEV_KEYS: readonly string[] = [DEV_API_KEY, DEV_AGENT_KEY];
 
 type Env = Readonly<Record<string, string | undefined>>;
 
@@ -92,6 +94,11 @@ export function readOptions(args: readonly string[], env: Env): NodeOptions {
   if (production && apiKey === DEV_API_KEY) problems.push(`${named("apiKey")} must not be the development key in production.`);
   if (problems.length > 0) throw new OptionsError(problems.join("\n"));
   return options;
+}
+
+/** Whether a node listens on a loopback address and accepts a development key. */
+export function isLocalDevNode({ host, apiKey, agentKey }: NodeOptions): boolean {
+  return LOOPBACK.test(host) && DEV_KEYS.some((key) => key === apiKey || key === agentKey);
 }
 
 /** Returns the address that other nodes use to reach this one. */

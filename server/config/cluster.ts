@@ -17,7 +17,8 @@ export interface ClusterConfig {
 }
 
 const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"];
-const DEV_KEY = "dev";
+/** Default of `PEER_KEY` in dev mode. */
+export const DEV_KEY = "dev";
 const SHORTEST_KEY = 32;
 const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
 

@@ -4,7 +4,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { Duplex } from "node:stream";
-import type { ClusterConfig } from "../../config/cluster.ts";
+import { type ClusterConfig, DEV_KEY } from "../../config/cluster.ts";
+import { isKnownHost } from "../../http/known-host.ts";
 
 /** Header with `PEER_KEY`. */
 export const KEY_HEADER = "diminuendo-peer-key";
@@ -96,6 +97,8 @@ export class PeerServer {
   #hasKey({ headers }: IncomingMessage): boolean {
     const key = String(headers[KEY_HEADER] ?? "");
     delete headers[KEY_HEADER];
+    // The default key is public: a web page could send it after pointing the name of its site at this machine.
+    if (key === DEV_KEY && !isKnownHost(headers.host ?? "", [new URL(this.address).hostname])) return false;
     return timingSafeEqual(digest(key), this.#key);
   }
 }
