@@ -61,7 +61,8 @@ function send(reply: FastifyReply, page: AnswerPage): FastifyReply {
       "content-type": "text/html; charset=utf-8",
       "content-security-policy": ANSWER_POLICY,
       "x-content-type-options": "nosniff",
-      "referrer-policy": "no-referrer",
+      // Keeps the token out of the referrer. With `no-referrer`, the form would send the origin `null`.
+      "referrer-policy": "strict-origin",
       "cache-control": "no-store",
     })
     .send(answerPage(page));

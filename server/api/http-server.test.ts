@@ -32,10 +32,10 @@ const preflight = (url: string, origin: string) =>
     },
   });
 
-test("in dev mode a page of any origin may call, and read the headers that matter", async () => {
+test("in dev mode a page on localhost may call, and read the headers that matter", async () => {
   const gateway = await startTestGateway();
-  const response = await gateway.request("GET", "/api/v1/sessions", { headers: { origin: "https://anyone.example" } });
-  expect(response.headers.get("access-control-allow-origin")).toBe("https://anyone.example");
+  const response = await gateway.request("GET", "/api/v1/sessions", { headers: { origin: "http://localhost:5173" } });
+  expect(response.headers.get("access-control-allow-origin")).toBe("http://localhost:5173");
   const exposed = response.headers.get("access-control-expose-headers") ?? "";
   for (const header of ["ETag", "Location", "Retry-After", "X-Request-Id", "Idempotency-Replayed"]) expect(exposed).toContain(header);
 });
@@ -111,7 +111,10 @@ test("an address that is none, and a method that an address does not know, are 4
     ["TRACE", "/health"],
   ];
   for (const [method, path] of addresses) {
-    const answer = await exchange(gateway.url, `${method} ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX-Request-Id: mine\r\n\r\n`);
+    const answer = await exchange(
+      gateway.url,
+      `${method} ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nX-Request-Id: mine\r\n\r\n`,
+    );
     expect(answer, `${method} ${path}`).toMatch(/^HTTP\/1\.1 404 /);
     expect(answer).toMatch(/content-type: application\/problem\+json/i);
     expect(JSON.parse(answer.slice(answer.indexOf("\r\n\r\n")).replace(/^\s*[0-9a-f]*\r\n(?={)|\r\n0\r\n\r\n$/g, ""))).toMatchObject({
@@ -123,17 +126,20 @@ test("an address that is none, and a method that an address does not know, are 4
 });
 
 test.each([
-  ["a path that is no text", "GET /api/v1/sessions/%ff%fe HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"],
-  ["a path with half an escape", "GET /api/v1/sessions/%e HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"],
-  ["a method that nobody knows", "BREW /health HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"],
+  ["a path that is no text", "GET /api/v1/sessions/%ff%fe HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"],
+  ["a path with half an escape", "GET /api/v1/sessions/%e HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"],
+  ["a method that nobody knows", "BREW /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"],
   ["no HTTP at all", "hello\r\n\r\n"],
-  ["headers beyond what fits", `GET /health HTTP/1.1\r\nHost: x\r\nX: ${"a".repeat(20_000)}\r\n\r\n`],
+  ["headers beyond what fits", `GET /health HTTP/1.1\r\nHost: localhost\r\nX: ${"a".repeat(20_000)}\r\n\r\n`],
   [
     "a body longer than it says",
-    'POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 1\r\nConnection: close\r\n\r\n{"a":1}',
+    'POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 1\r\nConnection: close\r\n\r\n{"a":1}',
   ],
-  ["two lengths", "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n{}"],
-  ["a length and chunks", "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"],
+  ["two lengths", "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n{}"],
+  [
+    "a length and chunks",
+    "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
+  ],
 ])("%s is refused without a stack or a path of this machine, and the gateway serves on", async (_name, bytes) => {
   const gateway = await startTestGateway();
   const answer = await exchange(gateway.url, bytes);
@@ -160,7 +166,7 @@ test("a request that offers another protocol than WebSocket is answered as it is
   const offer = "Connection: Upgrade, HTTP2-Settings, close\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABkAAQAAP__\r\n";
   const body = '{"agentType":"echo"}';
   const post = `Content-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
-  expect(await exchange(gateway.url, `POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\n${offer}${post}`)).toMatch(/^HTTP\/1\.1 201 /);
+  expect(await exchange(gateway.url, `POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\n${offer}${post}`)).toMatch(/^HTTP\/1\.1 201 /);
 });
 
 test.each([
@@ -171,7 +177,7 @@ test.each([
   const gateway = await startTestGateway();
   const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "echo" } });
   const { id } = (await created.json()) as { id: string };
-  const head = "HTTP/1.1\r\nHost: x\r\nConnection: close\r\n";
+  const head = "HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
   expect(await exchange(gateway.url, `POST /api/v1/sessions/${id}/archive ${head}${rest}`)).toMatch(/^HTTP\/1\.1 200 /);
   expect(await exchange(gateway.url, `DELETE /api/v1/sessions/${id} ${head}${rest}`)).toMatch(/^HTTP\/1\.1 204 /);
 });
@@ -179,7 +185,7 @@ test.each([
 test("a client that goes away in the middle of its request leaves nothing behind", async () => {
   const gateway = await startTestGateway();
   const { hostname, port } = new URL(gateway.url);
-  const head = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n";
+  const head = "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n";
   for (const bytes of [head.slice(0, 20), head, `${head}{"agentType":`]) {
     const socket = connect(Number(port), hostname);
     await new Promise<void>((resolve) => socket.write(bytes, () => resolve()));

@@ -7,11 +7,12 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import { ROUTES, type RouteRow } from "../../generated/gateway/routes.ts";
 import { isSocketIoPath } from "../../rooms/src/socket-io/path.ts";
 import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
-import type { CorsPolicy } from "../http/cors.ts";
+import { CorsPolicy } from "../http/cors.ts";
+import type { OriginPolicy } from "../http/origin-policy.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, sendProblem } from "../http/send-problem.ts";
-import { refuseExpectation, refuseTunnel, refuseUnreadable } from "../http/unroutable.ts";
+import { refuseExpectation, refuseRequest, refuseSocket, refuseTunnel, refuseUnreadable } from "../http/unroutable.ts";
 import type { IdentityAddress } from "../identity/builtin-identity.ts";
 import type { Answers } from "../notifications/requests/answers.ts";
 import type { Logger } from "../observability/logger.ts";
@@ -46,7 +47,7 @@ export interface HttpServerOptions {
   acp: AcpRequests;
   access: OpenAccess;
   limits: RequestLimits;
-  cors: CorsPolicy;
+  origins: OriginPolicy;
   proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
   signIn: () => Promise<SignIn | null>;
@@ -86,7 +87,8 @@ function withoutSchemas(): never {
 
 /** Creates the HTTP server with a route for every endpoint of the spec. */
 export function createHttpServer(options: HttpServerOptions): FastifyInstance {
-  const { cors, proxies } = options;
+  const { origins, proxies } = options;
+  const cors = new CorsPolicy(origins);
   const visits: Visits = new WeakMap();
   const refuse = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => {
     const unrouted = () => options.log.child({ requestId: request.id, method: request.method });
@@ -96,6 +98,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     serverFactory: (handler) => {
       const { server, onUpgrade } = options;
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
+        const error = origins.devModeError(request);
+        if (error !== null) return refuseRequest(request, response, error);
         request.url = proxies.localUrl(request.url ?? "/");
         applyTus(request, response);
         const isSocketIo = isSocketIoPath(request.url);
@@ -105,9 +109,14 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         if (isSocketIo && handle === handler) options.onSocketIo(request, response);
         else handle(request, response);
       };
+      const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
+        const error = origins.devModeError(request);
+        if (error === null) onUpgrade(request, socket, head);
+        else refuseSocket(request, socket, error);
+      };
       return server
         .on("request", arrive(handler))
-        .on("upgrade", onUpgrade)
+        .on("upgrade", upgrade)
         .on("connect", refuseTunnel)
         .on("checkExpectation", arrive(refuseExpectation));
     },

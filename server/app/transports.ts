@@ -12,8 +12,8 @@ import { RequestLimits } from "../api/request-limits.ts";
 import { TenantLimits } from "../api/tenant-limits.ts";
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
-import { CorsPolicy } from "../http/cors.ts";
 import type { HttpListener } from "../http/http-listener.ts";
+import { OriginPolicy } from "../http/origin-policy.ts";
 import { ReverseProxies } from "../http/reverse-proxies.ts";
 import { signInWith } from "../people/auth/sign-in.ts";
 import { Lifecycle } from "../pipeline/lifecycle.ts";
@@ -65,7 +65,8 @@ export async function createTransports(
   const heartbeat = new Heartbeat(now);
   const admission = new Admission({ broadcaster, access, now });
   const proxies = new ReverseProxies(config);
-  const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, allowedOrigins, proxies });
+  const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, log });
+  const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../acp/acp-gateway.ts");
     return new AcpGateway({
@@ -142,7 +143,7 @@ export async function createTransports(
     acp: acpRequests,
     access,
     limits: new RequestLimits(config, new TenantLimits(services.configStore, now), now, core.gateways),
-    cors: new CorsPolicy(devMode ? "any" : allowedOrigins),
+    origins,
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ROUTES } from "../../generated/gateway/routes.ts";
 import { keepOrigin } from "./connection-origins.ts";
+import type { OriginPolicy } from "./origin-policy.ts";
 
 const METHODS = [...new Set(["HEAD", ...ROUTES.map(({ method }) => method)])].join(", ");
 /** Response headers that pages may read in addition to the CORS-safelisted ones. */
@@ -35,17 +36,15 @@ const MAX_AGE = "600";
  * network failure to a page.
  */
 export class CorsPolicy {
-  readonly #allowedOrigins: readonly string[] | "any";
+  readonly #origins: Pick<OriginPolicy, "allows">;
 
-  /** @param allowedOrigins `any` allows every page */
-  constructor(allowedOrigins: readonly string[] | "any") {
-    this.#allowedOrigins = allowedOrigins;
+  constructor(origins: Pick<OriginPolicy, "allows">) {
+    this.#origins = origins;
   }
 
   /** Returns the CORS headers of a response to a page of an origin. */
   headersFor(origin: string | undefined): Record<string, string> {
-    const isAllowed = origin !== undefined && (this.#allowedOrigins === "any" || this.#allowedOrigins.includes(origin));
-    if (!isAllowed) return { vary: "Origin" };
+    if (origin === undefined || !this.#origins.allows(origin)) return { vary: "Origin" };
     return { vary: "Origin", "access-control-allow-origin": origin, "access-control-expose-headers": EXPOSED };
   }
 

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { startTestGateway } from "../testing/test-gateway.ts";
 import { HttpListener } from "./http-listener.ts";
 
-const PROBE = "GET /health HTTP/1.1\r\nHost: x\r\n\r\n";
+const PROBE = "GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n";
 const OK = /^HTTP\/1\.1 200 OK\r\n[\s\S]*\r\n\r\n\{"status":"ok"\}$/;
 
 /** A connection that remembers all that it gets. */
@@ -51,7 +51,7 @@ test("an open listener answers probes before there is anything behind it", async
 test("a probe that says close is answered, and the connection ends", async () => {
   const caller = new Caller((await openListener()).address.port);
   const closed = once(caller.socket, "close");
-  expect(await caller.ask("GET /health HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", OK)).toContain("connection: close");
+  expect(await caller.ask("GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n", OK)).toContain("connection: close");
   await closed;
 });
 
@@ -59,13 +59,13 @@ test("whoever comes early waits, and is answered from the first byte on once the
   const listener = await openListener();
   listener.server.on("request", (request, response) => response.end(`you asked for ${request.url}`));
   const early = new Caller(listener.address.port);
-  const answered = early.ask("GET /early HTTP/1.1\r\nHost: x\r\n\r\n", /you asked for/);
+  const answered = early.ask("GET /early HTTP/1.1\r\nHost: localhost\r\n\r\n", /you asked for/);
   const probe = new Caller(listener.address.port);
   await probe.ask(PROBE, OK);
   expect(early.heard).toBe("");
   listener.markReady();
   expect(await answered).toContain("you asked for /early");
-  expect(await probe.ask("GET /late HTTP/1.1\r\nHost: x\r\n\r\n", /you asked for/)).toContain("you asked for /late");
+  expect(await probe.ask("GET /late HTTP/1.1\r\nHost: localhost\r\n\r\n", /you asked for/)).toContain("you asked for /late");
 });
 
 test("one connection may ask for anything after a probe, in any pieces, and hears everything in order", async () => {
@@ -73,8 +73,8 @@ test("one connection may ask for anything after a probe, in any pieces, and hear
   const caller = new Caller(Number(new URL(gateway.url).port));
   await caller.ask(PROBE, OK);
   caller.socket.write("GET /heal");
-  await caller.ask("th HTTP/1.1\r\nHost: x\r\n\r\n", OK);
-  const both = await caller.ask(`${PROBE}GET /api/v1/agents HTTP/1.1\r\nHost: x\r\n\r\n`, /nextCursor/);
+  await caller.ask("th HTTP/1.1\r\nHost: localhost\r\n\r\n", OK);
+  const both = await caller.ask(`${PROBE}GET /api/v1/agents HTTP/1.1\r\nHost: localhost\r\n\r\n`, /nextCursor/);
   expect(both.match(/HTTP\/1\.1 200 OK/g)).toHaveLength(2);
   expect(both.indexOf('"status":"ok"')).toBeLessThan(both.indexOf("coding-agent"));
 });

@@ -2,6 +2,7 @@ import type { Server } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import type { Health } from "../../generated/gateway/types.ts";
 import { keepOriginOf } from "./connection-origins.ts";
+import { isKnownHost } from "./known-host.ts";
 import { createServer, GatewayRequest } from "./node-http.ts";
 import { type Probe, readProbe } from "./probe.ts";
 
@@ -26,6 +27,8 @@ const LAST_ANSWER = Buffer.from(`${HEAD}connection: close\r\n\r\n${BODY}`);
 export class HttpListener {
   readonly server: Server;
   readonly #toHttp: (socket: Socket) => void;
+  /** In dev mode, probes for other hosts pass to the HTTP server, which checks them. */
+  readonly #acceptsHost: (host: string) => boolean;
   /** Connections that have asked for nothing but `/health` so far. */
   readonly #probing = new Set<Socket>();
   /** Connections that wait for the gateway to be ready; null once it is. */
@@ -34,7 +37,8 @@ export class HttpListener {
   #lastProbe: Probe | null = null;
   #answered = 0;
 
-  private constructor() {
+  private constructor(devMode: boolean) {
+    this.#acceptsHost = (host) => !devMode || isKnownHost(host);
     this.server = createServer({
       keepAliveTimeout: KEEP_ALIVE_MS,
       requestTimeout: REQUEST_MS,
@@ -51,8 +55,8 @@ export class HttpListener {
    *
    * @throws Error of the system if the address cannot be used
    */
-  static async open({ host, port }: { host: string; port: number }): Promise<HttpListener> {
-    const listener = new HttpListener();
+  static async open({ host, port, devMode = false }: { host: string; port: number; devMode?: boolean }): Promise<HttpListener> {
+    const listener = new HttpListener(devMode);
     await new Promise<void>((resolve, reject) => {
       listener.server.once("error", reject);
       listener.server.listen({ host, port }, () => {
@@ -137,7 +141,7 @@ export class HttpListener {
   /** A client repeats the same bytes for each probe, so the last result is reused. */
   #read(chunk: Buffer): Probe | null {
     if (!chunk.equals(this.#lastChunk)) {
-      const probe = readProbe(chunk);
+      const probe = readProbe(chunk, this.#acceptsHost);
       if (probe === null) return null;
       this.#lastChunk = Buffer.from(chunk);
       this.#lastProbe = probe;

@@ -13,9 +13,10 @@ export type Probe = "keep-alive" | "close";
 /**
  * Parses a complete request for `/health` that nothing follows. Pure.
  *
+ * @param acceptsHost whether the value of `Host` needs no further check
  * @returns null for any other request, which the HTTP server handles
  */
-export function readProbe(chunk: Buffer): Probe | null {
+export function readProbe(chunk: Buffer, acceptsHost: (host: string) => boolean = () => true): Probe | null {
   if (chunk.length > LONGEST_BYTES) return null;
   const [requestLine, ...headers] = chunk.toString("latin1").split("\r\n");
   if (requestLine !== REQUEST_LINE || headers.pop() !== "" || headers.pop() !== "") return null;
@@ -24,8 +25,10 @@ export function readProbe(chunk: Buffer): Probe | null {
   for (const header of headers) {
     const [, name = "", value = ""] = HEADER.exec(header) ?? [];
     const field = name.toLowerCase();
-    if (field === "host") hosts++;
-    else if (field === "connection") {
+    if (field === "host") {
+      if (!acceptsHost(value.trim())) return null;
+      hosts++;
+    } else if (field === "connection") {
       const wish = value.trim().toLowerCase();
       if (wish !== "keep-alive" && wish !== "close") return null;
       after = wish;

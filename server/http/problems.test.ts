@@ -30,13 +30,13 @@ function parse(received: string): Answer {
   return { status: Number(status.split(" ")[1]), headers: Object.fromEntries(headers), body };
 }
 
-const get = (path: string, headers = "") => `GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n${headers}\r\n`;
+const get = (path: string, headers = "") => `GET ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n${headers}\r\n`;
 const upgrade = (headers: string, method = "GET", path = "/ws") =>
-  `${method} ${path} HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n${headers}\r\n`;
+  `${method} ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n${headers}\r\n`;
 const KEY = "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n";
 const VERSION = "Sec-WebSocket-Version: 13\r\n";
 const post = (headers: string, body: string) =>
-  `POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nConnection: close\r\n${headers}\r\n\r\n${body}`;
+  `POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n${headers}\r\n\r\n${body}`;
 
 /** Requests that are rejected before routing: description, bytes, status and code. */
 const UNROUTABLE: [string, string, number, string][] = [
@@ -46,8 +46,8 @@ const UNROUTABLE: [string, string, number, string][] = [
   ["a parameter that is too long", get(`/api/v1/sessions/${"a".repeat(6000)}`), 404, "NOT_FOUND"],
   ["a file that the docs do not have", get("/docs/nothing/here"), 404, "NOT_FOUND"],
   ["no HTTP at all", "hello\r\n\r\n", 400, "INVALID_MESSAGE"],
-  ["a method that nobody knows", "BREW /health HTTP/1.1\r\nHost: x\r\n\r\n", 400, "INVALID_MESSAGE"],
-  ["a version of HTTP that nobody speaks", "GET /health HTTP/9.9\r\nHost: x\r\n\r\n", 400, "INVALID_MESSAGE"],
+  ["a method that nobody knows", "BREW /health HTTP/1.1\r\nHost: localhost\r\n\r\n", 400, "INVALID_MESSAGE"],
+  ["a version of HTTP that nobody speaks", "GET /health HTTP/9.9\r\nHost: localhost\r\n\r\n", 400, "INVALID_MESSAGE"],
   ["headers beyond what fits", get("/ready", `X: ${"a".repeat(20_000)}\r\n`), 431, "MESSAGE_TOO_LARGE"],
   ["headers far beyond what fits", get("/ready", `X: ${"a".repeat(2_000_000)}\r\n`), 431, "MESSAGE_TOO_LARGE"],
   ["a header with a line feed in it", get("/ready", "X\nY: 1\r\n"), 400, "INVALID_MESSAGE"],
@@ -108,7 +108,7 @@ test("bytes that are no HTTP behind a stream end the connection, and nothing is 
     });
   });
   socket.on("error", () => undefined);
-  socket.write(`GET /api/v1/sessions/${sessionId}/events HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n`);
+  socket.write(`GET /api/v1/sessions/${sessionId}/events HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n`);
   await synced;
   socket.write("hello\r\n\r\n");
   await ended;

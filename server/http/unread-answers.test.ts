@@ -14,10 +14,11 @@ function sendUnread(gateway: TestGateway, requests: readonly string[]): void {
 
 function post(path: string, body: unknown): string {
   const json = JSON.stringify(body);
-  return `POST ${path} HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`;
+  return `POST ${path} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`;
 }
 
-const follow = (sessionId: string) => `GET /api/v1/sessions/${sessionId}/events HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n`;
+const follow = (sessionId: string) =>
+  `GET /api/v1/sessions/${sessionId}/events HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n`;
 
 test("a turn begins although its acceptance waits behind a stream that never ends", async () => {
   const gateway = await startTestGateway();

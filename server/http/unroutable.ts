@@ -20,9 +20,22 @@ export function refuseUnreadable(error: { code?: string; rawPacket?: unknown }, 
   else endWithProblem(socket, problemOf(error.code), cors.headersFor(originOfUnread(socket, error.rawPacket)));
 }
 
+/** Rejects a request before it is routed. */
+export function refuseRequest(request: IncomingMessage, response: ServerResponse, error: GatewayError): void {
+  const problem = toProblem(error, requestIdOf(request));
+  response.writeHead(problem.status, { ...problemHeaders(problem), vary: "Origin" }).end(JSON.stringify(problem));
+}
+
+/** Rejects a request whose connection the HTTP server has handed over, such as an upgrade. */
+export function refuseSocket(request: IncomingMessage, socket: Duplex, error: GatewayError): void {
+  // The server no longer handles errors of the connection.
+  socket.on("error", () => socket.destroy());
+  endWithProblem(socket, toProblem(error, requestIdOf(request)));
+}
+
 /** Rejects `CONNECT` requests: the gateway is not a proxy. */
 export function refuseTunnel(request: IncomingMessage, socket: Duplex): void {
-  endWithProblem(socket, toProblem(nothingHere(), requestIdOf(request)));
+  refuseSocket(request, socket, nothingHere());
 }
 
 /** Rejects an unsupported `Expect` header (RFC 9110 section 10.1.1). */

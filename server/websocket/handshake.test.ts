@@ -164,9 +164,9 @@ test.each([
   expect(status).toBe(expected);
 });
 
-test("in dev mode every origin is let in, and without tokens nobody needs one", async () => {
+test("in dev mode a page on localhost connects without a token", async () => {
   const gateway = await startTestGateway();
-  expect((await upgrade(gateway.url, "/ws", { origin: "https://evil.example" })).status).toBe(101);
+  expect((await upgrade(gateway.url, "/ws", { origin: "http://localhost:5173" })).status).toBe(101);
 });
 
 test("there is no WebSocket but at /ws", async () => {

@@ -1,19 +1,18 @@
 import type { IncomingMessage } from "node:http";
 import type { Gateways } from "../foundation/gateways.ts";
+import type { OriginPolicy } from "../http/origin-policy.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import type { Authenticated } from "../people/access/open-access.ts";
 import type { Authenticator } from "../people/auth/authenticator.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import { GatewayError } from "../request/gateway-error.ts";
 
 export interface UpgradeGuardOptions {
   authenticator: Authenticator;
   gateways: Pick<Gateways, "isCluster" | "sync">;
   lifecycle: Lifecycle;
-  /** Whether every client is accepted as the developer, from any origin. */
+  /** Whether every client is accepted as the developer. */
   devMode: boolean;
-  /** Origins of pages that may connect, besides the gateway's own. */
-  allowedOrigins: readonly string[];
+  origins: OriginPolicy;
   proxies: ReverseProxies;
 }
 
@@ -27,11 +26,10 @@ export class UpgradeGuard {
 
   /** @throws GatewayError SHUTTING_DOWN, FORBIDDEN */
   check(request: IncomingMessage): void {
-    const { devMode, allowedOrigins, lifecycle, proxies } = this.#options;
-    const { origin } = request.headers;
+    const { origins, lifecycle } = this.#options;
     lifecycle.check();
-    if (devMode || origin === undefined || allowedOrigins.includes(origin) || proxies.isOwnPage(request)) return;
-    throw new GatewayError("FORBIDDEN", "The page's origin is not allowed. Add it to ALLOWED_ORIGINS.");
+    const error = origins.originError(request);
+    if (error !== null) throw error;
   }
 
   /** Returns the client's IP address. */

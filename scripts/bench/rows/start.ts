@@ -57,7 +57,7 @@ async function start(folder: string, compileCache: string, name: string): Promis
 
 function answers(port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect(port, "127.0.0.1", () => socket.write("GET /health HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"));
+    const socket = connect(port, "127.0.0.1", () => socket.write("GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"));
     socket.once("data", (data) => {
       resolve(data.includes("200 OK"));
       socket.destroy();
