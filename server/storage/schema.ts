@@ -4,6 +4,7 @@ import { NOTIFICATION_TABLES } from "./tables/notifications.ts";
 import { ROOM_AGENT_TABLES } from "./tables/room-agents.ts";
 import { TENANT_TABLES } from "./tables/tenants.ts";
 import { TRANSFER_TABLES } from "./tables/transfers.ts";
+import { UNCHARGED_TURN_TABLES } from "./tables/uncharged-turns.ts";
 import { UPLOAD_TABLES } from "./tables/uploads.ts";
 import { WEBHOOK_TABLES } from "./tables/webhooks.ts";
 
@@ -389,6 +390,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   `,
   [JOB_TABLES, AUTOMATION_TABLES, WEBHOOK_TABLES, NOTIFICATION_TABLES].join("\n"),
   [UPLOAD_TABLES, TRANSFER_TABLES, ROOM_AGENT_TABLES].join("\n"),
+  UNCHARGED_TURN_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */
