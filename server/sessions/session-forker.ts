@@ -1,13 +1,14 @@
 import { constants } from "node:fs";
 import { copyFile, mkdir } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import type { DurableEvent, FileChanged, FileRestored, Fork, Session, SessionRepository } from "../../generated/gateway/types.ts";
 import { invalidField } from "../request/gateway-error.ts";
 import type { Statement } from "../storage/requests.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../storage/session-totals.ts";
 import type { Storage } from "../storage/storage.ts";
-import { copyBaseline, copyPermission } from "../workspace/copy-baseline.ts";
+import { copyBaseline, executableMode } from "../workspace/copy-baseline.ts";
 import { keptFileHashes, relinkKeptFiles } from "../workspace/kept-files.ts";
+import { copyToWorkspace } from "../workspace/workspace.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { HistoryService } from "./history/history-service.ts";
@@ -93,8 +94,8 @@ export class SessionForker {
     const newest = new Map(versions.map((version) => [version.path, version]));
     for (const { path, hash, change } of newest.values()) {
       if (change === "deleted") continue;
-      await copy(layout.blob(from, hash), join(layout.workspace(to), path));
-      await copyPermission(layout, from, to, path);
+      const mode = await executableMode(layout.workspace(from), path);
+      await copyToWorkspace(layout.workspace(to), path, layout.blob(from, hash), mode).catch(nullIfMissing);
     }
     await copyBaseline(layout, from, to, (path) => newest.get(path));
   }

@@ -1,10 +1,9 @@
 import { createHash } from "node:crypto";
-import { lstat, mkdir, rmdir, unlink } from "node:fs/promises";
-import { basename, dirname, join, relative, sep } from "node:path";
+import { dirname } from "node:path";
 import type { Layout } from "../storage/layout.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../workspace/placed-skills.ts";
-import { writeWorkspaceFile } from "../workspace/workspace.ts";
-import { nullIfMissing, openInside, resolveInside } from "../workspace/workspace-path.ts";
+import { removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../workspace/workspace.ts";
+import { openInside, resolveInside, withFolder } from "../workspace/workspace-path.ts";
 import { readPacked } from "./archive.ts";
 import { withExclusions } from "./git-exclusions.ts";
 import { SKILL_FILE } from "./skill-file.ts";
@@ -86,10 +85,12 @@ async function removeSkill(workspace: string, { folder, files }: PlacedSkill): P
   if (main !== null && main !== files[SKILL_FILE]) return;
   for (const [path, hash] of Object.entries(files)) {
     const target = `${folder}/${path}`;
-    if ((await hashOf(workspace, target)) === hash) await remove(workspace, target, unlink);
+    if ((await hashOf(workspace, target)) === hash) await removeFromWorkspace(workspace, target, "file", "folders");
   }
   const folders = new Set([folder, ...Object.keys(files).map((path) => dirname(`${folder}/${path}`))].flatMap(withParents));
-  for (const path of [...folders].sort((left, right) => right.length - left.length)) await remove(workspace, path, rmdir);
+  for (const path of [...folders].sort((left, right) => right.length - left.length)) {
+    await removeFromWorkspace(workspace, path, "folder", "folders");
+  }
 }
 
 /** Returns a folder and all folders above it, up to the workspace. */
@@ -98,28 +99,15 @@ function withParents(folder: string): string[] {
   return names.map((_, index) => names.slice(0, index + 1).join("/"));
 }
 
-const NOT_REMOVED = new Set(["ENOTEMPTY", "EEXIST", "ENOENT", "ENOTDIR"]);
-
-/** Removes a file or an empty folder, but not what a link leads to. */
-async function remove(workspace: string, path: string, how: (path: string) => Promise<void>): Promise<void> {
-  const folder = await resolveInside(workspace, dirname(path));
-  if (folder === null) return;
-  await how(join(folder, basename(path))).catch((error: NodeJS.ErrnoException) => {
-    if (!NOT_REMOVED.has(error.code ?? "")) throw error;
-  });
-}
-
 /** Returns the path of a folder with all links resolved, relative to the workspace. Creates it if necessary. */
 async function realFolder(workspace: string, folder: string): Promise<string> {
-  await resolveInside(workspace, folder);
-  await mkdir(join(workspace, folder), { recursive: true });
-  const [root, real] = [await resolveInside(workspace, ""), await resolveInside(workspace, folder)];
-  if (root === null || real === null) throw new Error("The folder for skills was removed while it was created.");
-  return relative(root, real).split(sep).join("/");
+  const real = await withFolder(workspace, folder, { createsFolders: true }, async (_folder, path) => path);
+  if (real === null) throw new Error("The folder for skills was removed while it was created.");
+  return real;
 }
 
 async function excludeFromGit(workspace: string, folders: readonly string[]): Promise<void> {
-  if (!(await lstat(join(workspace, ".git")).catch(nullIfMissing))?.isDirectory()) return;
+  if (!(await statWorkspaceEntry(workspace, ".git"))?.isDirectory()) return;
   // Keep the bytes of the other lines, whatever their encoding is.
   const text = (await contentOf(workspace, EXCLUDE))?.toString("latin1") ?? "";
   const changed = withExclusions(

@@ -1,13 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { chmod, lstat, readdir, rename, rmdir, unlink } from "node:fs/promises";
 import { join } from "node:path";
+import { OpenFolder } from "../foundation/open-folder.ts";
 
 /** Folders at this depth are moved to the top before they are emptied. A path may have 4,096 bytes, and each name in it 255. */
 const DEPTH = 8;
 
 /**
- * Removes a folder with its content, including read-only folders, which some tools create for their caches. Does not follow links. Runs
- * one system call at a time, so that a large tree does not delay other users of the thread pool.
+ * Removes a folder with its content, including read-only folders, which some tools create for their caches. Follows no link, even if
+ * a process that is still running puts one in the place of a folder. Runs one system call at a time, so that a large tree does not delay
+ * other users of the thread pool.
  *
  * @throws the first error if something could not be removed; everything else is removed
  */
@@ -33,23 +35,22 @@ class Removal {
     this.#root = root;
   }
 
-  async empty(folder: string, depth: number): Promise<void> {
-    const entries = await this.attempt(async () => {
-      // Ignore a failure: `readdir` reports it if it matters.
-      await chmod(folder, 0o700).catch(() => undefined);
-      return readdir(folder, { withFileTypes: true });
-    });
-    for (const entry of entries ?? []) {
-      const path = join(folder, entry.name);
-      if (!entry.isDirectory()) {
-        await this.attempt(() => unlink(path));
-      } else if (depth < DEPTH) {
-        await this.empty(path, depth + 1);
-        await this.attempt(() => rmdir(path));
-      } else {
-        await this.attempt(() => this.#moveUp(path));
-      }
-    }
+  async empty(location: string, depth: number): Promise<void> {
+    await this.attempt(() =>
+      withWritable(location, async (folder) => {
+        for (const entry of await readdir(folder.location, { withFileTypes: true })) {
+          const path = folder.entry(entry.name);
+          if (!entry.isDirectory()) {
+            await this.attempt(() => unlink(path));
+          } else if (depth < DEPTH) {
+            await this.empty(path, depth + 1);
+            await this.attempt(() => rmdir(path));
+          } else {
+            await this.attempt(() => this.#moveUp(path));
+          }
+        }
+      }),
+    );
   }
 
   /** Runs an operation. Ignores missing files, and remembers the first error. */
@@ -62,10 +63,18 @@ class Removal {
     }
   }
 
-  async #moveUp(folder: string): Promise<void> {
+  async #moveUp(location: string): Promise<void> {
     // Moving a folder requires write permission for it.
-    await chmod(folder, 0o700).catch(() => undefined);
-    await rename(folder, join(this.#root, randomUUID()));
+    await withWritable(location, () => rename(location, join(this.#root, randomUUID())));
     this.movedUp++;
   }
+}
+
+/** Opens a folder, gives its owner all permissions, and calls a function with it. */
+async function withWritable(location: string, use: (folder: OpenFolder) => Promise<void>): Promise<void> {
+  await (await OpenFolder.openUnlessLink(location)).use(async (folder) => {
+    // Ignore a failure: the next call reports it if it matters.
+    await chmod(folder.location, 0o700).catch(() => undefined);
+    await use(folder);
+  });
 }

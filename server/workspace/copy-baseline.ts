@@ -1,10 +1,10 @@
 import { constants } from "node:fs";
-import { chmod, copyFile, lstat, mkdir } from "node:fs/promises";
+import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Layout } from "../storage/layout.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { isUnreported } from "./known-file.ts";
-import { writeWorkspaceFile } from "./workspace.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "./workspace.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
 const EXECUTABLE = 0o100;
@@ -31,15 +31,12 @@ export async function copyBaseline(
   for (const [path, entry] of index) {
     const content = entry.deleted || !isUnreported(entry, reported(path)) ? null : await pack.read(entry);
     if (content === null) continue;
-    await writeWorkspaceFile(layout.workspace(to), path, content);
-    await copyPermission(layout, from, to, path);
+    await writeWorkspaceFile(layout.workspace(to), path, content, await executableMode(layout.workspace(from), path));
   }
 }
 
-/** Makes a copied workspace file executable if the original is. */
-export async function copyPermission(layout: Layout, from: string, to: string, path: string): Promise<void> {
-  const original = await lstat(join(layout.workspace(from), path)).catch(nullIfMissing);
-  if (original?.isFile() && (original.mode & EXECUTABLE) !== 0) {
-    await chmod(join(layout.workspace(to), path), original.mode).catch(nullIfMissing);
-  }
+/** Returns the mode of a workspace file if it is executable, for a copy of it. */
+export async function executableMode(workspace: string, path: string): Promise<number | undefined> {
+  const original = await statWorkspaceEntry(workspace, path);
+  return original?.isFile() && (original.mode & EXECUTABLE) !== 0 ? original.mode : undefined;
 }

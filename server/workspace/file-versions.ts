@@ -1,19 +1,17 @@
-import { lstat, readFile } from "node:fs/promises";
-import { join, relative, sep } from "node:path";
+import { readFile } from "node:fs/promises";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { FileChanged, FileRestored, FilesSkipped } from "../../generated/gateway/types.ts";
 import type { LogBody } from "../../generated/runtime/handler-types.ts";
-import { GatewayError } from "../request/gateway-error.ts";
 import type { Storage } from "../storage/storage.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
 import { readPlacedSkills } from "./placed-skills.ts";
-import { listPresentFiles, stampOf } from "./present-files.ts";
+import { listPresentFiles, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
 import { VersionBlobs } from "./version-blobs.ts";
-import { fileContents } from "./workspace.ts";
-import { normalizePath, nullIfMissing, openInside, resolveInside } from "./workspace-path.ts";
+import { fileContents, statWorkspaceEntry } from "./workspace.ts";
+import { normalizePath, nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "./workspace-path.ts";
 
 /** A file changed by a turn: the event `file_changed` without its turn. */
 export type FileChange = Omit<LogBody<FileChanged>, "type" | "turnId">;
@@ -89,8 +87,9 @@ export class FileVersions {
       const start = normalizePath(folder);
       await resolveInside(this.#workspace, start);
       const known = await this.#knownFiles();
-      const { present } = await listPresentFiles(this.#workspace, await this.#ignoredFolders(), start);
-      const changed = [...present].filter(([path, stamp]) => stamp === null || known.get(path)?.stamp !== stamp);
+      const listing = await listPresentFiles(this.#workspace, await this.#ignoredFolders(), start);
+      const { present } = listing;
+      const changed = [...present].filter(([path, { stamp }]) => stamp === null || known.get(path)?.stamp !== stamp);
       const added = await this.#pack.add(
         changed.map(([path]) => path),
         {
@@ -101,13 +100,18 @@ export class FileVersions {
       );
       for (const [path, version] of added) {
         if (!isNewest(known.get(path), version.hash)) {
-          known.set(path, { ...version, iteration: nextUnreported(known.get(path)), deleted: false, stamp: present.get(path) ?? null });
+          known.set(path, {
+            ...version,
+            iteration: nextUnreported(known.get(path)),
+            deleted: false,
+            stamp: present.get(path)?.stamp ?? null,
+          });
         }
       }
       const removed: string[] = [];
       for (const [path, file] of known) {
         const isInFolder = start === "" || path.startsWith(`${start}/`);
-        if (isInFolder && !file.deleted && !present.has(path) && (await this.#isDeleted(path))) removed.push(path);
+        if (isInFolder && !file.deleted && (await this.#isDeleted(path, listing))) removed.push(path);
       }
       for (const path of removed) forget(known, path);
       if (added.size === 0 && removed.length === 0) return;
@@ -125,19 +129,18 @@ export class FileVersions {
   captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
     this.#hasRunTurns = true;
     return this.#serialize(async () => {
-      // Fails if the workspace was replaced by a link.
-      await resolveInside(this.#workspace, "");
       const known = await this.#knownFiles();
-      const { present, isWhole } = await listPresentFiles(this.#workspace, await this.#ignoredFolders());
+      const listing = await listPresentFiles(this.#workspace, await this.#ignoredFolders());
+      const { present, isWhole } = listing;
       const skipped = new SkippedCount();
       if (!isWhole) skipped.add("files");
-      const changed = [...present].filter(([path, stamp]) => stamp === null || known.get(path)?.stamp !== stamp);
+      const changed = [...present].filter(([path, { stamp }]) => stamp === null || known.get(path)?.stamp !== stamp);
       let bytes = 0;
       for (let at = 0; at < changed.length; at += CONCURRENCY) {
         if (stop.aborted) skipped.add("stopped", changed.length - at);
         else if (bytes > LIMITS.turnVersionBytes) skipped.add("bytes", changed.length - at);
         if (stop.aborted || bytes > LIMITS.turnVersionBytes) break;
-        const captures = changed.slice(at, at + CONCURRENCY).map(([path, stamp]) => this.#capture(path, stamp).catch(reasonOf));
+        const captures = changed.slice(at, at + CONCURRENCY).map(([path, { stamp }]) => this.#capture(path, stamp).catch(reasonOf));
         for (const outcome of await Promise.all(captures)) {
           if (typeof outcome === "string") skipped.add(outcome);
           else if (outcome !== null) report.changed(outcome);
@@ -145,7 +148,7 @@ export class FileVersions {
         }
       }
       for (const [path, file] of known) {
-        if (!file.deleted && !present.has(path) && (await this.#isDeleted(path))) report.changed(await this.#captureDeletion(path, file));
+        if (!file.deleted && (await this.#isDeleted(path, listing))) report.changed(await this.#captureDeletion(path, file));
       }
       for (const files of skipped.all) report.skipped(files);
     });
@@ -155,10 +158,9 @@ export class FileVersions {
   captureOne(given: string): Promise<FileChange | null> {
     return this.#serialize(async () => {
       await this.#knownFiles();
-      const path = await this.#resolvedPath(normalizePath(given));
-      if (path === null || (await (await this.#ignoredFolders()).containsFile(path))) return null;
-      const facts = await lstat(join(this.#workspace, path)).catch(nullIfMissing);
-      return facts?.isFile() ? this.#capture(path, stampOf(facts)) : null;
+      const found = await withEntry(this.#workspace, normalizePath(given), {}, async ({ path, facts }) => ({ path, facts }));
+      if (!found?.facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(found.path))) return null;
+      return this.#capture(found.path, presentFile(found.facts).stamp);
     });
   }
 
@@ -195,12 +197,6 @@ export class FileVersions {
     });
   }
 
-  /** Returns the path of a file with all links resolved, as `listPresentFiles` lists it; null if it does not exist. */
-  async #resolvedPath(path: string): Promise<string | null> {
-    const [root, real] = [await resolveInside(this.#workspace, ""), await resolveInside(this.#workspace, path)];
-    return root === null || real === null ? null : relative(root, real).split(sep).join("/");
-  }
-
   /** Runs captures one after the other. Concurrent ones could assign two numbers to the same version. */
   #serialize<T>(run: () => Promise<T>): Promise<T> {
     const result = this.#queue.then(run);
@@ -228,9 +224,11 @@ export class FileVersions {
     );
   }
 
-  /** Whether a file that `listPresentFiles` has not listed was really deleted: the list ends at `workspaceFiles`. */
-  async #isDeleted(path: string): Promise<boolean> {
-    return !(await lstat(join(this.#workspace, path)).catch(nullIfMissing))?.isFile();
+  /** Whether a file no longer exists. One that a listing has left out may still be there. */
+  async #isDeleted(path: string, listing: PresentFiles): Promise<boolean> {
+    const reason = unlistedReason(listing, path);
+    if (reason === "excluded") return !(await statWorkspaceEntry(this.#workspace, path))?.isFile();
+    return reason !== "unreadable" && !listing.present.has(path);
   }
 
   async #capture(path: string, stamp: string | null): Promise<FileChange | null> {
@@ -295,9 +293,4 @@ export async function readVersion(
 ): Promise<ReturnType<typeof fileContents> | null> {
   const bytes = await readFile(storage.layout.blob(sessionId, hash)).catch(nullIfMissing);
   return bytes === null ? null : fileContents(path, bytes);
-}
-
-function nullIfOutside(error: unknown): null {
-  if (error instanceof GatewayError && error.code === "PATH_OUTSIDE_WORKSPACE") return null;
-  throw error;
 }

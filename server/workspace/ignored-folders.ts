@@ -5,22 +5,33 @@ import { openInside } from "./workspace-path.ts";
 const TOOL_FOLDERS: ReadonlySet<string> = new Set([".git", "node_modules", ".venv", "__pycache__", ".cache"]);
 /** Maximum length read from a `.gitignore`, in bytes. */
 const RULES_BYTES = 64 * 1024;
+const RULES_FILE = ".gitignore";
+
+/** Reader of a `.gitignore` by its path in the workspace. Returns null if there is none. */
+type ReadRules = (path: string) => Promise<Buffer | null>;
 
 /**
  * Determines the folders of a workspace whose files are not versioned: those of tools, those excluded by `.gitignore` files, and skills
  * that the gateway has placed.
  */
 export class IgnoredFolders {
-  readonly #workspace: string;
-  /** Cached rules by folder; null if a folder has no `.gitignore`. */
-  readonly #rules = new Map<string, Promise<Ignore | null>>();
-
   readonly #placed: ReadonlySet<string>;
+  readonly #readText: ReadRules;
+  /** Cached rules by folder; null if a folder has no `.gitignore`. */
+  readonly #rules = new Map<string, Promise<Ignore | null> | null>();
 
-  /** @param placed paths of further folders, relative to the workspace */
-  constructor(workspace: string, placed: readonly string[]) {
-    this.#workspace = workspace;
+  /**
+   * @param placed paths of further folders, relative to the workspace
+   * @param readText reads other versions of the rules than those in the workspace
+   */
+  constructor(workspace: string, placed: readonly string[], readText: ReadRules = (path) => readRules(workspace, path)) {
     this.#placed = new Set(placed);
+    this.#readText = readText;
+  }
+
+  /** Records the names in a folder, which saves the attempt to read a `.gitignore` that it does not have. */
+  noteListing(folder: string, entries: readonly { name: string }[]): void {
+    if (!entries.some(({ name }) => name.toLowerCase() === RULES_FILE)) this.#rules.set(folder, null);
   }
 
   /**
@@ -46,24 +57,25 @@ export class IgnoredFolders {
     return false;
   }
 
-  #rulesOf(folder: string): Promise<Ignore | null> {
+  #rulesOf(folder: string): Promise<Ignore | null> | null {
     let rules = this.#rules.get(folder);
     if (rules === undefined) {
-      rules = this.#read(folder === "" ? ".gitignore" : `${folder}/.gitignore`);
+      const text = this.#readText(folder === "" ? RULES_FILE : `${folder}/${RULES_FILE}`);
+      rules = text.then((bytes) => (bytes === null ? null : ignore().add(bytes.toString("utf8", 0, RULES_BYTES))));
       this.#rules.set(folder, rules);
     }
     return rules;
   }
+}
 
-  async #read(path: string): Promise<Ignore | null> {
-    // Ignore a file that is unreadable or links out of the workspace.
-    const file = await openInside(this.#workspace, path).catch(() => null);
-    if (file === null) return null;
-    try {
-      const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(RULES_BYTES) });
-      return ignore().add(buffer.toString("utf8", 0, bytesRead));
-    } finally {
-      await file.close();
-    }
+/** Reads a `.gitignore` of a workspace; null if it is missing or unreadable, or links out of the workspace. */
+export async function readRules(workspace: string, path: string): Promise<Buffer | null> {
+  const file = await openInside(workspace, path).catch(() => null);
+  if (file === null) return null;
+  try {
+    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(RULES_BYTES) });
+    return buffer.subarray(0, bytesRead);
+  } finally {
+    await file.close();
   }
 }

@@ -7,7 +7,7 @@ export interface KnownFile {
   size: number;
   hash: string;
   deleted: boolean;
-  /** Result of `stampOf` when the hash was computed. The file is read again if its stamp differs; null: read it in any case. */
+  /** `PresentFile.stamp` when the hash was computed. The file is read again if its stamp differs; null: read it in any case. */
   stamp: string | null;
   /** Present if no event has reported this version: the position of its content in the pack; null if it is not stored. */
   offset?: number | null;

@@ -2,56 +2,133 @@ import type { Stats } from "node:fs";
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { OpenFolder } from "../foundation/open-folder.ts";
 import type { IgnoredFolders } from "./ignored-folders.ts";
-import { nullIfMissing } from "./workspace-path.ts";
+import { isWithin, nullIfMissing, withFolder } from "./workspace-path.ts";
 
 /** Coarsest resolution of timestamps in common file systems. */
 const TIME_STEP_MS = 2000;
 /** Number of files whose metadata is read concurrently. */
 const CONCURRENCY = 16;
+/** Maximum length of an absolute path on Linux, in bytes. Through an open folder, longer ones can be reached. */
+const PATH_BYTES = 4095;
 
-/** Files of a workspace with their stamps. */
+/** Metadata of a regular file. */
+export interface PresentFile {
+  /** Value that changes when the file changes; null if the last change is so recent that another one could have the same timestamp. */
+  readonly stamp: string | null;
+  readonly inode: number;
+  /** Size in bytes. */
+  readonly size: number;
+  /** Creation time in milliseconds, which a move keeps; null if the file system does not record it. */
+  readonly createdAt: number | null;
+  /** Time of the last change of content, name or mode, in milliseconds. */
+  readonly changedAt: number;
+}
+
+/**
+ * Reason why a path, and everything below it, is not listed.
+ * - `excluded`: it is an ignored folder, or lies beyond `workspaceFiles`.
+ * - `special`: it is a link, a pipe, a socket or a device.
+ */
+export type UnlistedReason = "excluded" | "special" | "unreadable";
+
+/** Listing of a workspace. A path that neither map covers does not exist. */
 export interface PresentFiles {
-  /** Results of `stampOf` by path. */
-  present: Map<string, string | null>;
+  readonly present: Map<string, PresentFile>;
+  readonly unlisted: Map<string, UnlistedReason>;
   /** False if there are more than `workspaceFiles`. */
   isWhole: boolean;
 }
 
 /**
- * Lists the files of a workspace, except those in ignored folders.
+ * Lists the files of a workspace, except those in ignored folders. Shallow files come first.
  *
  * @param start folder to list, relative to the workspace
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
  */
 export async function listPresentFiles(workspace: string, ignored: IgnoredFolders, start = ""): Promise<PresentFiles> {
-  const present = new Map<string, string | null>();
-  const folders = start !== "" && (await ignored.containsFile(`${start}/file`)) ? [] : [start];
-  for (const folder of folders) {
-    const children = (await readdir(join(workspace, folder), { withFileTypes: true }).catch(nullIfMissing)) ?? [];
-    const pathOf = (name: string) => (folder === "" ? name : `${folder}/${name}`);
-    const files = children.filter((child) => child.isFile()).map(({ name }) => pathOf(name));
-    for (let at = 0; at < files.length; at += CONCURRENCY) {
-      const paths = files.slice(at, at + CONCURRENCY);
-      const facts = await Promise.all(paths.map((path) => lstat(join(workspace, path)).catch(nullIfMissing)));
-      for (const [index, path] of paths.entries()) {
-        const found = facts[index];
-        if (!found) continue;
-        if (present.size >= LIMITS.workspaceFiles) return { present, isWhole: false };
-        present.set(path, stampOf(found));
-      }
-    }
-    for (const child of children) {
-      if (child.isDirectory() && !(await ignored.has(pathOf(child.name)))) folders.push(pathOf(child.name));
-    }
+  const listing: PresentFiles = { present: new Map(), unlisted: new Map(), isWhole: true };
+  if (start !== "" && (await ignored.containsFile(`${start}/file`))) {
+    listing.unlisted.set(start, "excluded");
+    return listing;
   }
-  return { present, isWhole: true };
+  const listed = await withFolder(workspace, "", {}, async (root) => {
+    const folders = [start];
+    const add = async (path: string) => {
+      if (path === "") return addFolder(listing, root, path, ignored, folders);
+      const folder = await OpenFolder.openUnlessLink(join(root.path, path));
+      await folder.use(async () => {
+        if (isWithin(root.path, folder.path)) await addFolder(listing, folder, path, ignored, folders);
+        else listing.unlisted.set(path, "special");
+      });
+    };
+    for (const path of folders) {
+      if (listing.isWhole) await add(path).catch((error: NodeJS.ErrnoException) => noteFailure(listing, path, error));
+      else listing.unlisted.set(path, "excluded");
+    }
+  });
+  if (listed === null) listing.unlisted.set("", "excluded");
+  return listing;
 }
 
-/**
- * Returns a stamp that changes when the file changes. Returns null if the last change is so recent that another one could have the same
- * timestamp.
- */
-export function stampOf({ ino, size, mtimeMs, ctimeMs }: Stats): string | null {
-  if (Date.now() - Math.max(mtimeMs, ctimeMs) < TIME_STEP_MS) return null;
-  return `${ino}:${size}:${mtimeMs}:${ctimeMs}`;
+/** Adds the entries of a folder to a listing, and its folders to `folders`. */
+async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, ignored: IgnoredFolders, folders: string[]): Promise<void> {
+  const { present, unlisted } = listing;
+  const children = await readdir(folder.location, { withFileTypes: true });
+  ignored.noteListing(at, children);
+  const pathOf = (name: string) => (at === "" ? name : `${at}/${name}`);
+  const nameBytes = PATH_BYTES - Buffer.byteLength(folder.path) - 1;
+  const files: string[] = [];
+  for (const child of children) {
+    const path = pathOf(child.name);
+    if (Buffer.byteLength(child.name) > nameBytes) unlisted.set(path, "unreadable");
+    else if (child.isFile()) files.push(child.name);
+    else if (!child.isDirectory()) unlisted.set(path, "special");
+    else if (await ignored.has(path)) unlisted.set(path, "excluded");
+    else folders.push(path);
+  }
+  const room = LIMITS.workspaceFiles - present.size;
+  if (files.length > room) listing.isWhole = false;
+  // The names of the remaining files could fill the memory, so that many count as their folder.
+  if (files.length > room + LIMITS.workspaceFiles) unlisted.set(at, "excluded");
+  else for (const name of files.slice(room)) unlisted.set(pathOf(name), "excluded");
+  for (let from = 0; from < Math.min(files.length, room); from += CONCURRENCY) {
+    const names = files.slice(from, Math.min(from + CONCURRENCY, room));
+    const facts = await Promise.all(
+      names.map((name) => lstat(folder.entry(name)).catch((error) => noteFailure(listing, pathOf(name), error))),
+    );
+    for (const [index, name] of names.entries()) {
+      const found = facts[index];
+      if (found?.isFile()) present.set(pathOf(name), presentFile(found));
+    }
+  }
+}
+
+function noteFailure({ unlisted }: PresentFiles, path: string, error: NodeJS.ErrnoException): null {
+  if (error.code !== "ENOENT") unlisted.set(path, error.code === "ENOTDIR" ? "special" : "unreadable");
+  return nullIfMissing(error);
+}
+
+/** Returns why a listing says nothing about a path; undefined if it does. */
+export function unlistedReason({ present, unlisted }: PresentFiles, path: string): UnlistedReason | undefined {
+  if (present.has(path)) return undefined;
+  for (let end = path.length; end > 0; end = path.lastIndexOf("/", end - 1)) {
+    const reason = unlisted.get(path.slice(0, end));
+    if (reason !== undefined) return reason;
+  }
+  return unlisted.get("");
+}
+
+export function presentFile({ ino, size, mtimeMs, ctimeMs, birthtimeMs }: Stats): PresentFile {
+  const isRecent = Date.now() - Math.max(mtimeMs, ctimeMs) < TIME_STEP_MS;
+  // macOS moves the creation time back when a program such as tar sets an earlier modification time.
+  const isBackdated = process.platform === "darwin" && birthtimeMs === mtimeMs;
+  return {
+    stamp: isRecent ? null : `${ino}:${size}:${mtimeMs}:${ctimeMs}`,
+    inode: ino,
+    size,
+    createdAt: birthtimeMs > 0 && !isBackdated ? birthtimeMs : null,
+    changedAt: ctimeMs,
+  };
 }

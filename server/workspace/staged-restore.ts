@@ -1,10 +1,10 @@
 import { constants } from "node:fs";
-import { copyFile, mkdir, readFile, rename, rm, rmdir, unlink, writeFile } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { copyFile, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { join, posix } from "node:path";
 import { whenNotHeld } from "../foundation/work-guard.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Layout } from "../storage/layout.ts";
-import { moveToWorkspace } from "./workspace.ts";
+import { moveToWorkspace, removeFromWorkspace } from "./workspace.ts";
 import { nullIfMissing, resolveInside } from "./workspace-path.ts";
 
 /** State of a file after a restore. */
@@ -118,13 +118,9 @@ async function isInside(workspace: string, path: string): Promise<boolean> {
   }
 }
 
-/** Deletes a file, and the folders that are empty then. */
+/** Deletes a file, and the folders that are empty then. Follows no link, behind which another file would be. */
 async function removeFile(workspace: string, path: string): Promise<void> {
-  const folder = await resolveInside(workspace, dirname(path));
-  if (folder === null) return;
-  await whenNotHeld();
-  await unlink(join(folder, basename(path))).catch(nullIfMissing);
-  for (let parent = dirname(path); parent !== "."; parent = dirname(parent)) {
-    if ((await rmdir(join(workspace, parent)).then(Boolean, () => null)) === null) return;
-  }
+  await removeFromWorkspace(workspace, path, "file", "none");
+  let parent = posix.dirname(path);
+  while (parent !== "." && (await removeFromWorkspace(workspace, parent, "folder", "none"))) parent = posix.dirname(parent);
 }

@@ -1,10 +1,32 @@
-import { constants, existsSync } from "node:fs";
-import { type FileHandle, lstat, open, readlink, realpath } from "node:fs/promises";
-import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { constants, type Stats } from "node:fs";
+import { type FileHandle, lstat, mkdir, open, realpath } from "node:fs/promises";
+import { basename, dirname, isAbsolute, join, posix, relative, sep } from "node:path";
+import { OpenFolder } from "../foundation/open-folder.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 
-/** Folder with links to the open files of the process, if the system has one. */
-const DESCRIPTORS = existsSync("/proc/self/fd") ? "/proc/self/fd" : null;
+/** Flags for reading an entry of an open folder. Without O_NONBLOCK, opening a named pipe blocks until another process writes to it. */
+export const READ_ENTRY: number = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+/** Maximum number of times that one operation finds a link in the place of its file. */
+const MAX_LINKS = 8;
+
+/** A name in an open folder of a workspace. */
+export interface WorkspaceEntry {
+  readonly folder: OpenFolder;
+  /** Path for system calls. See `OpenFolder.entry`. */
+  readonly location: string;
+  /** Path relative to the workspace, without links in its folders. */
+  readonly path: string;
+  /** Result of `lstat`; null if nothing has this name. */
+  readonly facts: Stats | null;
+}
+
+/** Parameters of `withEntry`. */
+export interface EntryOptions {
+  /** Links to follow: all (the default), only those that lead to the entry's folder, or none. */
+  readonly follows?: "all" | "folders" | "none";
+  /** Whether missing folders are created. */
+  readonly createsFolders?: boolean;
+}
 
 /**
  * Normalizes a path from a client or an agent: relative, separated by `/`, without `.` and empty parts.
@@ -29,104 +51,147 @@ export function relativeToWorkspace(workspace: string, path: string): string {
 }
 
 /**
- * Resolves all links of a path in the workspace.
+ * Opens the folder of a path, and calls a function with the entry in it. Every operation on a workspace goes through this function or
+ * `withFolder`: a command may replace any part of a path by a link at any time, so the check applies to the open folder, not to a name.
  *
- * @returns null if the path does not exist
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link leads out of the workspace
+ * @param path a normalized path
+ * @returns null if the folder does not exist, or lies behind a link that is not followed
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link leads out of the workspace, or to nothing
+ */
+export async function withEntry<Result>(
+  workspace: string,
+  path: string,
+  { follows = "all", createsFolders = false }: EntryOptions,
+  use: (entry: WorkspaceEntry) => Promise<Result>,
+): Promise<Result | null> {
+  const root = await rootOf(workspace, createsFolders);
+  if (root === null) return null;
+  for (let at = path, links = 0; links < MAX_LINKS; links++) {
+    const name = posix.basename(at);
+    const folder = await openFolder(root, posix.dirname(at), createsFolders);
+    if (folder === null) return null;
+    try {
+      const real = relativePath(root, join(folder.path, name));
+      if (name === "" || (follows === "none" && real !== path)) return null;
+      const location = folder.entry(name);
+      const facts = await lstat(location).catch(nullIfMissing);
+      if (follows !== "all" || !facts?.isSymbolicLink()) return await use({ folder, location, path: real, facts });
+      at = await targetOf(root, location);
+    } finally {
+      folder.close();
+    }
+  }
+  throw outside();
+}
+
+/**
+ * Opens a folder of a workspace, and calls a function with it and its path without links. Otherwise like `withEntry`.
+ *
+ * @returns null if the folder does not exist
+ */
+export async function withFolder<Result>(
+  workspace: string,
+  path: string,
+  { createsFolders = false }: Pick<EntryOptions, "createsFolders">,
+  use: (folder: OpenFolder, path: string) => Promise<Result>,
+): Promise<Result | null> {
+  const root = await rootOf(workspace, createsFolders);
+  const folder = root === null ? null : await openFolder(root, path, createsFolders);
+  return root === null || folder === null ? null : folder.use(() => use(folder, relativePath(root, folder.path)));
+}
+
+/**
+ * Opens a regular file of the workspace for reading.
+ *
+ * @returns null if it does not exist or has another type
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE
+ */
+export function openInside(workspace: string, path: string, options: Pick<EntryOptions, "follows"> = {}): Promise<FileHandle | null> {
+  return withEntry(workspace, path, options, async ({ folder, location, facts }) => {
+    const file = facts?.isFile() ? await open(location, READ_ENTRY).catch(nullIfMissing) : null;
+    if (file === null) return null;
+    try {
+      folder.assertInPlace();
+      if ((await file.stat()).isFile()) return file;
+    } catch (error) {
+      await file.close();
+      return nullIfMissing(error as NodeJS.ErrnoException);
+    }
+    await file.close();
+    return null;
+  });
+}
+
+/**
+ * Resolves all links of a path in the workspace. The result can be outdated at once: never read or write by it.
+ *
+ * @returns the absolute path; null if it does not exist
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE
  */
 export async function resolveInside(workspace: string, path: string): Promise<string | null> {
-  const root = await rootOf(workspace);
-  if (root === null) return null;
-  const real = await realpathOrNull(join(root, path));
-  if (real === null) {
-    await rejectDanglingLink(root, path);
-    return null;
-  }
-  if (!isWithin(root, real)) throw outside();
-  return real;
-}
-
-/**
- * Opens a regular file or a folder of the workspace for reading. Checks its location again after opening, in case it was replaced by a
- * link in the meantime.
- *
- * @returns null if it does not exist or has the wrong type
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link leads out of the workspace
- */
-export async function openInside(workspace: string, path: string, kind: "file" | "folder" = "file"): Promise<FileHandle | null> {
-  const real = await resolveInside(workspace, path);
-  const file = real === null ? null : await openExactly(real, kind);
-  if (real === null || file === null) return null;
-  try {
-    const opened = await file.stat();
-    const isOfKind = kind === "file" ? opened.isFile() : opened.isDirectory();
-    if (isOfKind && (await isStillInside(workspace, file, real))) return file;
-  } catch (error) {
-    await file.close();
-    throw error;
-  }
-  await file.close();
-  return null;
-}
-
-/** Returns a path that refers to an open folder even if the folder is moved; null if the system does not support it. */
-export function descriptorPath(file: Pick<FileHandle, "fd">): string | null {
-  return DESCRIPTORS === null ? null : `${DESCRIPTORS}/${file.fd}`;
-}
-
-/** Whether an open file is in the workspace. Asks the kernel if possible; otherwise resolves the path again. */
-async function isStillInside(workspace: string, file: FileHandle, real: string): Promise<boolean> {
-  const root = await rootOf(workspace);
-  const descriptor = descriptorPath(file);
-  if (root === null) return false;
-  if (descriptor !== null) {
-    if (!isWithin(root, await readlink(descriptor))) throw outside();
-    return true;
-  }
-  const [opened, current] = [await file.stat(), await lstat(real).catch(nullIfMissing)];
-  return (await realpathOrNull(real)) === real && current?.ino === opened.ino && current.dev === opened.dev;
-}
-
-/** Opens a file or folder without following a link at the end of the path. Returns null if it cannot be opened. */
-export async function openExactly(path: string, kind: "file" | "folder"): Promise<FileHandle | null> {
-  // Without O_NONBLOCK, opening a named pipe would block until another process writes to it.
-  const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-  return open(path, kind === "folder" ? flags | constants.O_DIRECTORY : flags).catch(nullIfMissing);
-}
-
-/**
- * Returns the real path of the workspace; null if it does not exist.
- *
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
- */
-async function rootOf(workspace: string): Promise<string | null> {
-  const parent = await realpathOrNull(dirname(workspace));
-  const root = join(parent ?? "", basename(workspace));
-  const facts = parent === null ? null : await lstat(root).catch(nullIfMissing);
-  if (facts?.isSymbolicLink()) throw outside();
-  return facts === null ? null : root;
+  const file = await withEntry(workspace, path, {}, async ({ folder, location, facts }) =>
+    facts === null ? null : join(folder.path, basename(location)),
+  );
+  // The workspace itself is not an entry of one of its folders.
+  return file ?? withFolder(workspace, path, {}, async (folder) => folder.path);
 }
 
 /** Whether a resolved path is the root or below it. */
-function isWithin(root: string, real: string): boolean {
+export function isWithin(root: string, real: string): boolean {
   return real === root || real.startsWith(root + sep);
 }
 
-async function realpathOrNull(path: string): Promise<string | null> {
-  return realpath(path).catch(nullIfMissing);
+/** Returns the path of the workspace with the links above it resolved, which are the operator's; null if its parent does not exist. */
+async function rootOf(workspace: string, creates: boolean): Promise<string | null> {
+  const parent = await realpath(dirname(workspace)).catch(nullIfMissing);
+  if (parent !== null) return join(parent, basename(workspace));
+  if (!creates) return null;
+  await mkdir(dirname(workspace), { recursive: true });
+  return rootOf(workspace, false);
 }
 
-/** Rejects links to missing targets outside of the workspace: writing through them would create a file there. */
-async function rejectDanglingLink(root: string, path: string): Promise<void> {
-  let at = root;
-  for (const part of path.split("/").filter((name) => name !== "")) {
-    at = join(at, part);
-    const found = await lstat(at).catch(nullIfMissing);
-    if (found === null) return;
-    if (!found.isSymbolicLink()) continue;
-    const target = await realpathOrNull(at);
-    if (target === null || !isWithin(root, target)) throw outside();
+async function openFolder(root: string, path: string, creates: boolean): Promise<OpenFolder | null> {
+  const whole = await OpenFolder.open(join(root, path)).catch(nullIfMissing);
+  if (whole !== null) return checked(root, whole);
+  // Find the name at which the path ends, and continue from there.
+  let folder = await openStep(root, root, creates);
+  for (const name of path === "." || path === "" ? [] : path.split("/")) {
+    if (folder === null) break;
+    folder = await folder.use((parent) => openStep(root, parent.entry(name), creates));
   }
+  return folder;
+}
+
+async function openStep(root: string, location: string, creates: boolean): Promise<OpenFolder | null> {
+  const folder = await OpenFolder.open(location).catch(nullIfMissing);
+  if (folder !== null) return checked(root, folder);
+  if ((await lstat(location).catch(nullIfMissing))?.isSymbolicLink()) await targetOf(root, location);
+  if (!creates) return null;
+  await mkdir(location).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "EEXIST") throw error;
+  });
+  return checked(root, await OpenFolder.open(location));
+}
+
+/** Returns a folder if it is in the workspace; otherwise closes it and throws. */
+function checked(root: string, folder: OpenFolder): OpenFolder {
+  if (isWithin(root, folder.path)) return folder;
+  folder.close();
+  throw outside();
+}
+
+/** Returns the target of a link, relative to the workspace. Rejects a missing target, which may lie anywhere. */
+async function targetOf(root: string, link: string): Promise<string> {
+  const real = await realpath(link).catch(nullIfMissing);
+  if (real === null || !isWithin(root, real)) throw outside();
+  return relativePath(root, real);
+}
+
+function relativePath(root: string, real: string): string {
+  return real
+    .slice(root.length + 1)
+    .split(sep)
+    .join("/");
 }
 
 const ABSENT = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ENAMETOOLONG", "ENXIO", "EACCES"]);
@@ -134,6 +199,12 @@ const ABSENT = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ENAMETOOLONG", "ENXIO", "
 /** Handler for file system errors: returns null if the file is missing or inaccessible, and rethrows other errors. */
 export function nullIfMissing(error: NodeJS.ErrnoException): null {
   if (ABSENT.has(error.code ?? "")) return null;
+  throw error;
+}
+
+/** Handler for errors of operations on a workspace: returns null if the path leads out of it, and rethrows other errors. */
+export function nullIfOutside(error: unknown): null {
+  if (error instanceof GatewayError && error.code === "PATH_OUTSIDE_WORKSPACE") return null;
   throw error;
 }
 

@@ -1,12 +1,21 @@
 import { createHash, randomUUID } from "node:crypto";
-import { constants } from "node:fs";
-import { chmod, copyFile, type FileHandle, lstat, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { constants, type Stats } from "node:fs";
+import { chmod, copyFile, lstat, open, readdir, rename, rmdir, unlink, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../generated/gateway/types.ts";
+import { OpenFolder } from "../foundation/open-folder.ts";
 import { whenNotHeld } from "../foundation/work-guard.ts";
 import { GatewayError } from "../request/gateway-error.ts";
-import { descriptorPath, normalizePath, nullIfMissing, openExactly, openInside, resolveInside } from "./workspace-path.ts";
+import {
+  type EntryOptions,
+  normalizePath,
+  nullIfMissing,
+  nullIfOutside,
+  openInside,
+  READ_ENTRY,
+  withEntry,
+  withFolder,
+} from "./workspace-path.ts";
 
 /**
  * Lists a folder of a workspace, sorted by path. Does not follow links.
@@ -23,26 +32,16 @@ export async function listFolder(
   opens: OpensFolder = async () => true,
 ): Promise<FileEntry[]> {
   const path = normalizePath(given);
-  const folder = await openInside(workspace, path, "folder");
-  if (folder === null) {
-    // The workspace is created when the agent starts. Until then it counts as empty.
-    if (path === "") return [];
-    throw notFound();
-  }
   const entries: FileEntry[] = [];
-  await walk({ handle: folder, location: join(workspace, path) }, path, depth, { limit, opens }, entries);
+  const listed = await withFolder(workspace, path, {}, (folder) => walk(folder, path, depth, { limit, opens }, entries));
+  // The workspace is created when the agent starts. Until then it counts as empty.
+  if (listed === null && path !== "") throw notFound();
   return entries.sort((left, right) => (left.path < right.path ? -1 : 1));
 }
 
 type OpensFolder = (path: string) => Promise<boolean>;
 
-/** An open folder and its path. */
-interface OpenFolder {
-  handle: FileHandle;
-  location: string;
-}
-
-/** Adds the entries of a folder to `entries`, recursively. Closes the folder. */
+/** Adds the entries of a folder to `entries`, recursively. */
 async function walk(
   folder: OpenFolder,
   prefix: string,
@@ -50,24 +49,23 @@ async function walk(
   options: { limit: number; opens: OpensFolder },
   entries: FileEntry[],
 ): Promise<void> {
-  const { handle } = folder;
-  const location = descriptorPath(handle) ?? folder.location;
-  try {
-    const names = ((await readdir(location).catch(nullIfMissing)) ?? []).sort();
-    for (const name of names) {
-      if (entries.length >= options.limit) return;
-      const path = prefix === "" ? name : `${prefix}/${name}`;
-      const facts = await lstat(join(location, name)).catch(nullIfMissing);
-      if (facts === null) continue;
-      const type = facts.isDirectory() ? "directory" : facts.isSymbolicLink() ? "link" : "file";
-      entries.push({ path, type, size: type === "directory" ? 0 : facts.size, modifiedAt: facts.mtime.toISOString() });
-      const isOpened = type === "directory" && depth > 1 && (await options.opens(path));
-      const inner = isOpened ? await openExactly(join(location, name), "folder") : null;
-      if (inner !== null) await walk({ handle: inner, location: join(folder.location, name) }, path, depth - 1, options, entries);
-    }
-  } finally {
-    await handle.close();
+  const names = ((await readdir(folder.location).catch(nullIfMissing)) ?? []).sort();
+  for (const name of names) {
+    if (entries.length >= options.limit) return;
+    const path = prefix === "" ? name : `${prefix}/${name}`;
+    const facts = await lstat(folder.entry(name)).catch(nullIfMissing);
+    if (facts === null) continue;
+    const type = facts.isDirectory() ? "directory" : facts.isSymbolicLink() ? "link" : "file";
+    entries.push({ path, type, size: type === "directory" ? 0 : facts.size, modifiedAt: facts.mtime.toISOString() });
+    const isOpened = type === "directory" && depth > 1 && (await options.opens(path));
+    const inner = isOpened ? await OpenFolder.openUnlessLink(folder.entry(name)).catch(nullIfMissing) : null;
+    await inner?.use(() => walk(inner, path, depth - 1, options, entries));
   }
+}
+
+/** Returns the metadata of an entry of a workspace; null if it does not exist, or lies behind a link. */
+export function statWorkspaceEntry(workspace: string, path: string): Promise<Stats | null> {
+  return withEntry(workspace, path, { follows: "none" }, async ({ facts }) => facts).catch(nullIfOutside);
 }
 
 /**
@@ -130,56 +128,92 @@ export function writeWorkspaceFile(workspace: string, given: string, content: st
 }
 
 /** Copies a file into the workspace, sharing its blocks if the file system supports it. Otherwise like `writeWorkspaceFile`. */
-export function copyToWorkspace(workspace: string, given: string, source: string): Promise<void> {
-  return replaceFile(workspace, given, async (temporary, mode) => {
+export function copyToWorkspace(workspace: string, given: string, source: string, newMode?: number): Promise<void> {
+  return replaceFile(workspace, given, async (temporary, mode = newMode) => {
     await copyFile(source, temporary, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
-    if (mode !== undefined) await chmod(temporary, mode);
+    if (mode === undefined) return;
+    // `chmod` would follow a link that has taken the place of the file.
+    const file = await open(temporary, READ_ENTRY);
+    await file.chmod(mode).finally(() => file.close());
   });
 }
 
 /**
- * Moves a file into the workspace. No-op if it is missing, because it was moved before. Otherwise like `writeWorkspaceFile`.
+ * Moves a file or folder into the workspace. No-op if it is missing, because it was moved before. Otherwise like `writeWorkspaceFile`.
  *
- * @param source a file on the same file system
+ * @param source a path on the same file system, outside of every workspace
  */
 export async function moveToWorkspace(workspace: string, given: string, source: string): Promise<void> {
   if ((await lstat(source).catch(nullIfMissing)) === null) return;
-  await replaceFile(workspace, given, async (temporary, mode) => {
+  await withTarget(workspace, given, async (_folder, mode, place) => {
     if (mode !== undefined) await chmod(source, mode);
-    await rename(source, temporary);
+    await place(source);
   });
 }
 
-/** @param write creates a temporary file, with the mode of the file that it replaces */
-async function replaceFile(
+const NOT_REMOVED: ReadonlySet<string> = new Set(["ENOTEMPTY", "EEXIST", "ENOENT", "ENOTDIR", "EISDIR"]);
+
+/**
+ * Removes a file, a link or an empty folder. Returns false if the path has nothing of this kind.
+ *
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE
+ */
+export async function removeFromWorkspace(
+  workspace: string,
+  path: string,
+  kind: "file" | "link" | "folder",
+  follows: NonNullable<EntryOptions["follows"]>,
+): Promise<boolean> {
+  const removed = await withEntry(workspace, path, { follows }, async ({ folder, location, facts }) => {
+    if (!{ file: facts?.isFile(), link: facts?.isSymbolicLink(), folder: facts?.isDirectory() }[kind]) return false;
+    await whenNotHeld();
+    try {
+      folder.assertInPlace();
+      await (kind === "folder" ? rmdir(location) : unlink(location));
+      return true;
+    } catch (error) {
+      if (NOT_REMOVED.has((error as NodeJS.ErrnoException).code ?? "")) return false;
+      throw error;
+    }
+  });
+  return removed === true;
+}
+
+/** @param write creates a temporary file exclusively, with the mode of the file that it replaces */
+function replaceFile(
   workspace: string,
   given: string,
   write: (temporary: string, mode: number | undefined) => Promise<void>,
 ): Promise<void> {
+  return withTarget(workspace, given, async (folder, mode, place) => {
+    const temporary = folder.entry(`.${randomUUID()}.tmp`);
+    try {
+      await write(temporary, mode);
+      await place(temporary);
+    } catch (error) {
+      await unlink(temporary).catch(nullIfMissing);
+      throw error;
+    }
+  });
+}
+
+/** Creates the folder of a file. Calls `write` with it, the mode of the present file, and a function that moves a file into its place. */
+async function withTarget(
+  workspace: string,
+  given: string,
+  write: (folder: OpenFolder, mode: number | undefined, place: (source: string) => Promise<void>) => Promise<void>,
+): Promise<void> {
   const path = normalizePath(given);
   if (path === "") throw notFound();
   await whenNotHeld();
-  const existing = await resolveInside(workspace, path);
-  const target = existing ?? join(await folderFor(workspace, path), path.slice(path.lastIndexOf("/") + 1));
-  const temporary = join(dirname(target), `.${randomUUID()}.tmp`);
-  try {
-    await write(temporary, existing === null ? undefined : (await lstat(existing)).mode);
-    await whenNotHeld();
-    await rename(temporary, target);
-  } catch (error) {
-    await rm(temporary, { force: true });
-    throw error;
-  }
-}
-
-/** Returns the resolved path of the folder for a new file, creating it if necessary. */
-async function folderFor(workspace: string, path: string): Promise<string> {
-  const folder = dirname(path);
-  await resolveInside(workspace, folder);
-  await mkdir(join(workspace, folder), { recursive: true });
-  const real = await resolveInside(workspace, folder);
-  if (real === null) throw notFound();
-  return real;
+  const written = await withEntry(workspace, path, { createsFolders: true }, ({ folder, location, facts }) =>
+    write(folder, facts?.isFile() ? facts.mode : undefined, async (source) => {
+      await whenNotHeld();
+      folder.assertInPlace();
+      await rename(source, location);
+    }),
+  );
+  if (written === null) throw notFound();
 }
 
 /**

@@ -1,12 +1,10 @@
 import { createHash } from "node:crypto";
-import { unlink } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { IgnoredFolders } from "../../workspace/ignored-folders.ts";
 import { listPresentFiles } from "../../workspace/present-files.ts";
-import { writeWorkspaceFile } from "../../workspace/workspace.ts";
-import { normalizePath, nullIfMissing, openInside, resolveInside } from "../../workspace/workspace-path.ts";
+import { removeFromWorkspace, writeWorkspaceFile } from "../../workspace/workspace.ts";
+import { normalizePath, nullIfMissing, openInside } from "../../workspace/workspace-path.ts";
 import type { PodiumClient, RemoteFile } from "./podium-client.ts";
 
 /** Content of a file that is equal in both workspaces. */
@@ -59,7 +57,7 @@ export class FileMirror {
     const { client, instanceId, workspace, onProgress } = this.#options;
     const { present, isWhole } = await listPresentFiles(workspace, new IgnoredFolders(workspace, []));
     const skipped: string[] = [];
-    await forEach([...present], signal, async ([path, stamp]) => {
+    await forEach([...present], signal, async ([path, { stamp }]) => {
       if (stamp !== null && this.#stamps.get(path) === stamp) return;
       const content = await this.#read(path);
       if (content === null) skipped.push(path);
@@ -154,9 +152,7 @@ export class FileMirror {
     this.#stamps.delete(path);
     const content = await this.#read(path);
     if (content === null || sha256(content) !== known.hash) return;
-    const real = await insideOrNull(() => resolveInside(this.#options.workspace, path));
-    await whenNotHeld();
-    if (real !== null) await unlink(real).catch(nullIfMissing);
+    await insideOrNull(() => removeFromWorkspace(this.#options.workspace, path, "file", "all").catch(nullIfMissing));
   }
 
   #reportSkipped(message: string, paths: readonly string[]): void {

@@ -8,6 +8,7 @@ import { whenNotHeld } from "../../foundation/work-guard.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { Storage } from "../../storage/storage.ts";
+import { moveToWorkspace } from "../../workspace/workspace.ts";
 import { nullIfMissing } from "../../workspace/workspace-path.ts";
 import { clone } from "./clone.ts";
 import { cloneUrl, gitEnvironment, gitHostOf } from "./git-address.ts";
@@ -178,7 +179,7 @@ async function place(folder: string, workspace: string): Promise<void> {
   } catch (error) {
     if (!["ENOTEMPTY", "EEXIST"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
     // A fork has its files already. Against the clone, they are changes that are not committed.
-    await rename(join(folder, ".git"), join(workspace, ".git"));
+    await moveToWorkspace(workspace, ".git", join(folder, ".git"));
   }
 }
 

@@ -1,12 +1,13 @@
-import { closeSync, constants, type Dirent, fstatSync, openSync, readdirSync, readlinkSync, realpathSync } from "node:fs";
-import { join } from "node:path";
-import { descriptorPath, nullIfMissing } from "../../workspace/workspace-path.ts";
+import { closeSync, type Dirent, fstatSync, openSync, readdirSync } from "node:fs";
+import { OpenFolder } from "../../foundation/open-folder.ts";
+import { nullIfMissing, READ_ENTRY } from "../../workspace/workspace-path.ts";
 import { pathDefect } from "./archive-format.ts";
 import { readPieces } from "./file-pieces.ts";
 
 /** Folders that tools fill again, and whose content depends on the machine. */
 const CACHES: ReadonlySet<string> = new Set(["node_modules", ".venv", "__pycache__", ".cache"]);
 const EXECUTABLE = 0o100;
+const UNREADABLE = "The file cannot be read.";
 
 /** Receiver of the files of a workspace. Paths are relative to the workspace. */
 export interface WorkspaceVisitor {
@@ -25,55 +26,54 @@ export interface WorkspaceOptions {
 /**
  * Visits the regular files of a workspace in a fixed order. Follows no link, even if an agent changes the workspace meanwhile.
  *
- * @param workspace path without links
  * @returns the folders that contain nothing that was visited
  */
 export function visitWorkspace(workspace: string, options: WorkspaceOptions, visitor: WorkspaceVisitor): string[] {
   const empty: string[] = [];
-  const visitFolder = (folder: string): void => {
-    const children = withExactly(join(workspace, folder), (_, path) => readdirSync(path, { withFileTypes: true }));
-    if (children === null && folder !== "") visitor.leftOut(folder, "The folder cannot be read.");
-    const visited = (children ?? [])
-      .sort(byName)
-      .filter((child) => visitChild(folder === "" ? child.name : `${folder}/${child.name}`, child));
-    if (visited.length === 0 && folder !== "") empty.push(folder);
+  const visitFolder = (location: string, at: string): void => {
+    const folder = unlessMissing(() => OpenFolder.openUnlessLinkSync(location));
+    try {
+      const children = folder && unlessMissing(() => readdirSync(folder.location, { withFileTypes: true }));
+      if (children === null && at !== "") visitor.leftOut(at, "The folder cannot be read.");
+      const visited = (children ?? [])
+        .sort(byName)
+        .filter((child) => folder !== null && visitChild(folder, at === "" ? child.name : `${at}/${child.name}`, child));
+      if (visited.length === 0 && at !== "") empty.push(at);
+    } finally {
+      folder?.close();
+    }
   };
-  const visitChild = (path: string, child: Dirent): boolean => {
+  const visitChild = (folder: OpenFolder, path: string, child: Dirent): boolean => {
     if (child.isDirectory() && (CACHES.has(child.name) || options.skipped.has(path))) return false;
-    const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(path, child));
+    const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(folder, path, child));
     if (defect !== null) visitor.leftOut(path, defect);
-    else if (child.isDirectory()) visitFolder(path);
+    else if (child.isDirectory()) visitFolder(folder.entry(child.name), path);
     return defect === null;
   };
   /** Returns why the file was left out; null if it was not. */
-  const visitFile = (path: string, child: Dirent): string | null => {
+  const visitFile = (folder: OpenFolder, path: string, child: Dirent): string | null => {
     if (!child.isFile()) return "Links and special files are not exported.";
-    const defect = withExactly(join(workspace, path), (file) => {
+    const file = unlessMissing(() => openSync(folder.entry(child.name), READ_ENTRY));
+    if (file === null) return UNREADABLE;
+    try {
       const facts = fstatSync(file);
-      if (!facts.isFile()) return null;
+      if (!facts.isFile() || unlessMissing(() => folder.assertInPlace()) === null) return UNREADABLE;
       if (facts.size > options.maxFileBytes) return `The file exceeds the maximum size of ${options.maxFileBytes} bytes.`;
       visitor.file(path, readPieces(file, facts.size), (facts.mode & EXECUTABLE) !== 0);
-      return "";
-    });
-    return defect === "" ? null : (defect ?? "The file cannot be read.");
+      return null;
+    } finally {
+      closeSync(file);
+    }
   };
-  visitFolder("");
+  visitFolder(workspace, "");
   return empty;
 }
 
-/** Opens a file or folder, and passes it on with a path that stays valid. Returns null if it is missing, or if a link leads to it. */
-function withExactly<Result>(path: string, use: (file: number, path: string) => Result): Result | null {
-  let file: number | undefined;
+function unlessMissing<Result>(call: () => Result): Result | null {
   try {
-    // Without O_NONBLOCK, opening a named pipe would block until another process writes to it.
-    file = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
-    const descriptor = descriptorPath({ fd: file });
-    const real = descriptor === null ? realpathSync.native(path) : readlinkSync(descriptor);
-    return real === path ? use(file, descriptor ?? path) : null;
+    return call();
   } catch (error) {
     return nullIfMissing(error as NodeJS.ErrnoException);
-  } finally {
-    if (file !== undefined) closeSync(file);
   }
 }
 
