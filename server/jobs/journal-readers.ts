@@ -49,10 +49,9 @@ const BATCH = 200;
 const RETRY_MS = 1000;
 const LONGEST_RETRY_MS = 60_000;
 
-/** `read_until` is the position of the reader. */
-const UNREAD = `
-  SELECT journal.*, read_until FROM (SELECT coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0) AS read_until)
-  JOIN journal ON sequence > read_until ORDER BY sequence LIMIT ${BATCH}`;
+const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0)";
+/** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
+const UNREAD = `SELECT *, ${POSITION} AS read_until FROM journal WHERE sequence > ${POSITION} ORDER BY sequence LIMIT ${BATCH}`;
 const MOVE = `
   INSERT INTO journal_readers (name, sequence) VALUES (?, ?)
   ON CONFLICT DO UPDATE SET sequence = excluded.sequence WHERE sequence = ?`;
@@ -174,7 +173,7 @@ export class JournalReaders {
   async #readNext(tenantId: string, { name, read, announce }: ReaderDefinition): Promise<number> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
-    const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name]);
+    const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name, name]);
     const last = entries.at(-1);
     if (last === undefined) return 0;
     if (!this.#gateways.isCluster) await announce?.(tenantId, entries);
@@ -183,7 +182,7 @@ export class JournalReaders {
       await storage.transact(registry, [{ sql: MOVE, params: [name, last.sequence, last.read_until], expectChanges: 1 }, ...statements]);
     } catch (error) {
       if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
-      const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name]);
+      const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name, name]);
       if (next?.read_until === last.read_until) throw error;
       // Another gateway has read them while the journal moved. It may have read fewer.
       return BATCH;
