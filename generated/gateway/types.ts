@@ -5081,7 +5081,10 @@ export interface Session {
   archived: boolean;
   /** Creation time. */
   createdAt: Instant;
-  /** Time of the last change to the session or of the last event in its log, whichever is later. */
+  /**
+   * Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
+   * `deactivating` or `inactive` does not count, so a restart of the gateway keeps the order of sessions.
+   */
   updatedAt: Instant;
   /** `seq` of the newest event of the log; 0 if the log is empty. */
   lastSeq: Count;

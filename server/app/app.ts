@@ -124,6 +124,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     async close(reason, isHandedOver = false) {
       clearInterval(sweeping);
       parts.owners.close();
+      parts.directory.recovery.close();
       core.cluster?.adoption.stop();
       transports.announceShutdown(reason);
       if (core.cluster !== null) await unlessFenced(core.cluster.resumed);

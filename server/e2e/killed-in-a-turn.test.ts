@@ -25,9 +25,8 @@ test("what a turn had started when the gateway was killed, or when it was forked
     [sessionId, "turn_error"],
     [fork.id, "turn_stopped"],
   ] as const) {
-    // The snapshot is sent once the ends are committed.
-    expect(await after.request({ type: "join_session", sessionId: id }, "state_snapshot")).toMatchObject({ pendingRequests: [] });
     const { events } = await after.request({ type: "get_events", sessionId: id }, "events");
+    expect(await after.request({ type: "join_session", sessionId: id }, "state_snapshot")).toMatchObject({ pendingRequests: [] });
     checkEnds(events);
     expect(events.filter(({ type }) => type === end)).toHaveLength(1);
     expect(events.filter(({ type }) => type === "approval_resolved")).toMatchObject([{ approved: false, userId: "system" }]);

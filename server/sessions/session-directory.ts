@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import { Elsewhere } from "../foundation/gateways.ts";
 import { closedTenant, type TenantGate } from "../platform/tenant-gate.ts";
 import { BY_GATEWAY } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
 import { SessionLog } from "./log/session-log.ts";
+import { RestartRecovery } from "./restart-recovery.ts";
 import { SessionBuilder, type SessionBuilderOptions } from "./session-builder.ts";
 import { SessionLoader, type SessionLoaderOptions } from "./session-loader.ts";
 import { SessionMemory, type SessionMemoryOptions } from "./session-memory.ts";
@@ -20,6 +20,7 @@ export type SessionDirectoryOptions = SessionBuilderOptions & SessionLoaderOptio
 
 /** Finds and creates sessions, and keeps those in use in memory. */
 export class SessionDirectory {
+  readonly recovery: RestartRecovery;
   readonly #options: SessionDirectoryOptions;
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #builder: SessionBuilder;
@@ -31,14 +32,19 @@ export class SessionDirectory {
     this.#builder = new SessionBuilder(options);
     this.#loader = new SessionLoader(options, this.#builder);
     this.#memory = new SessionMemory(options);
+    this.recovery = new RestartRecovery({
+      ...options,
+      load: (tenantId, sessionId) => this.#load(tenantId, sessionId),
+      settleAll: (tenantId) => this.#loader.settleAll(tenantId),
+    });
   }
 
-  /** Opens the registries of all tenants, which resumes the turns that were queued when the gateway exited. */
+  /** Opens the registries of all tenants. Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
   async openAll(): Promise<void> {
     // A failure has been logged, and must not affect other tenants.
     for (const tenantId of await this.tenants()) {
       await this.openTenant(tenantId)
-        .then(() => this.#recoverWithoutOwner(tenantId))
+        .then(() => this.recovery.resumeTenant(tenantId))
         .catch(() => undefined);
     }
   }
@@ -77,6 +83,7 @@ export class SessionDirectory {
   async stopTenant(tenantId: string): Promise<void> {
     // A failure has been logged.
     await this.#tenants.get(tenantId)?.catch(() => undefined);
+    this.recovery.stopTenant(tenantId);
     const close = (session: SessionRuntime) => {
       const { closing } = session.state;
       // Archived and deleted sessions stay closed when the tenant is resumed.
@@ -89,7 +96,7 @@ export class SessionDirectory {
   async resumeTenant(tenantId: string): Promise<void> {
     await this.openTenant(tenantId);
     for (const session of await this.ofTenant(tenantId)) if (session.state.closing === "suspended") session.reopen();
-    await this.#recoverWithoutOwner(tenantId);
+    await this.recovery.resumeTenant(tenantId);
   }
 
   /** Drops a stopped tenant and its sessions from memory. */
@@ -99,7 +106,7 @@ export class SessionDirectory {
   }
 
   /**
-   * Opens the registry of a tenant, and recovers the sessions that a restart of the gateway interrupted.
+   * Opens the registry of a tenant, and recovers the sessions whose turns a restart of the gateway interrupted.
    *
    * @throws StorageError if the registry cannot be opened; GatewayError TENANT_SUSPENDED, TENANT_ARCHIVED
    */
@@ -187,13 +194,17 @@ export class SessionDirectory {
   }
 
   /**
-   * Finds a session of a tenant.
+   * Finds a session of a tenant. If a restart interrupted it, the events that end its turn and its agent are committed by then.
    *
    * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant; Elsewhere if another gateway owns it
    */
   async find(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     await this.openTenant(tenantId);
-    return this.#load(tenantId, sessionId);
+    const session = await this.#load(tenantId, sessionId);
+    if (session.recovering === null) return session;
+    await session.recovering;
+    // It may have been deleted or handed over meanwhile.
+    return this.find(tenantId, sessionId);
   }
 
   /** The session if it is in memory; does not load it. */
@@ -244,31 +255,7 @@ export class SessionDirectory {
   }
 
   async #open(tenantId: string): Promise<void> {
-    const { storage } = this.#options;
-    const registry = { kind: "registry", tenantId } as const;
-    await storage.transact(registry, []);
-    // In a cluster, other gateways are running turns of the tenant. Each session is recovered when it is claimed.
-    if (this.#options.owners !== undefined) return;
-    await this.#loader.settleAll(tenantId);
-    await this.#recover(tenantId, await this.#interrupted(tenantId));
-  }
-
-  async #interrupted(tenantId: string): Promise<string[]> {
-    const sql = "SELECT id FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
-    return (await this.#options.storage.query<{ id: string }>({ kind: "registry", tenantId }, sql, [])).map(({ id }) => id);
-  }
-
-  async #recover(tenantId: string, sessionIds: readonly string[]): Promise<void> {
-    for (const id of sessionIds) {
-      await this.#load(tenantId, id).catch((error: unknown) => {
-        if (!(error instanceof Elsewhere)) this.#options.warn(tenantId, id, "recovering a session failed", error);
-      });
-    }
-  }
-
-  /** In a cluster: recovers the sessions that no takeover reaches, as after an import or a suspension. */
-  async #recoverWithoutOwner(tenantId: string): Promise<void> {
-    const { owners } = this.#options;
-    if (owners !== undefined) await this.#recover(tenantId, await owners.withoutOwner(await this.#interrupted(tenantId)));
+    await this.#options.storage.transact({ kind: "registry", tenantId }, []);
+    await this.recovery.openTenant(tenantId);
   }
 }

@@ -5,6 +5,7 @@ import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { CONTAINS_WORDS, foldText } from "../storage/fold-text.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { RemoteSessions } from "./remote-sessions.ts";
+import { hasIdleAgent } from "./restart-recovery.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { fromRow, type SessionRow, toSession } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
@@ -62,13 +63,7 @@ export class SessionList {
     const page = rows.slice(0, limit);
     const last = page.at(-1);
     const nextCursor = rows.length > limit && last !== undefined ? encodeCursor([last.updated_at, last.id]) : null;
-    const sessions = await Promise.all(
-      page.map(async (row) => {
-        const session = await this.#sessions.loaded(tenantId, row.id)?.catch(() => undefined);
-        return session === undefined ? toSession(fromRow(row)) : committedSession(session, () => row);
-      }),
-    );
-    return { sessions: this.remote === null ? sessions : await this.#withRemote(tenantId, sessions, this.remote), nextCursor };
+    return { sessions: await this.#present(tenantId, page), nextCursor };
   }
 
   /** Returns the committed state of those of some sessions that are in memory. */
@@ -82,11 +77,22 @@ export class SessionList {
     return Promise.all(loaded.filter((session) => session !== undefined).map(present));
   }
 
-  /** Replaces the sessions whose rows lag behind by the state at their owners. */
-  async #withRemote(tenantId: string, sessions: Session[], remote: RemoteSessions): Promise<Session[]> {
-    const ids = sessions.filter((session) => isChanging(session) && !this.#sessions.loaded(tenantId, session.id)).map(({ id }) => id);
+  /** Returns the current state of sessions, whose rows may lag behind their owners, or wait for their recovery after a restart. */
+  async #present(tenantId: string, rows: readonly SessionRow[]): Promise<Session[]> {
+    const idle = rows.filter(({ id, status }) => hasIdleAgent(status) && !this.#sessions.loaded(tenantId, id)).map(({ id }) => id);
+    const ended = new Set(await this.#sessions.recovery.withoutAgent(idle));
+    const sessions = await Promise.all(
+      rows.map(async (row) => {
+        const session = await this.#sessions.loaded(tenantId, row.id)?.catch(() => undefined);
+        if (session !== undefined) return committedSession(session, () => row);
+        return toSession(fromRow(ended.has(row.id) ? { ...row, status: "inactive" } : row));
+      }),
+    );
+    if (this.remote === null) return sessions;
+    const isInDoubt = (session: Session) => (isChanging(session) || ended.has(session.id)) && !this.#sessions.loaded(tenantId, session.id);
+    const ids = sessions.filter(isInDoubt).map(({ id }) => id);
     if (ids.length === 0) return sessions;
-    const current = new Map((await remote.current(tenantId, ids)).map((session) => [session.id, session]));
+    const current = new Map((await this.remote.current(tenantId, ids)).map((session) => [session.id, session]));
     return sessions.map((session) => current.get(session.id) ?? session);
   }
 }

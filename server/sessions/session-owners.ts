@@ -14,6 +14,8 @@ export interface SessionOwners {
   release(tenantId: string, sessionId: string): Promise<void>;
   /** Returns the sessions that no gateway owns, not even one that is gone. */
   withoutOwner(sessionIds: readonly string[]): Promise<string[]>;
+  /** Returns the sessions that no running gateway owns, and those that were claimed in the last seconds. */
+  withoutSteadyOwner(sessionIds: readonly string[]): Promise<string[]>;
   /** Ends the agent that a former gateway has started for a session. Resolves with whether it is known to have ended. */
   endInherited(sessionId: string): Promise<boolean>;
 }

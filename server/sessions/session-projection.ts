@@ -2,7 +2,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { FailedTurn, PendingRequest } from "../../generated/gateway/types.ts";
 import { jsonBytes } from "../../generated/runtime/validation.ts";
-import { addCost } from "../storage/session-totals.ts";
+import { addCost, isUpdate } from "../storage/session-totals.ts";
 import type { Appended } from "./log/session-log.ts";
 import type { SessionRecord } from "./session-record.ts";
 
@@ -54,7 +54,7 @@ export class SessionProjection {
   apply(event: DurableEventBody, { sessionId, seq, ts }: Appended): void {
     const record = this.#record;
     record.lastSeq = seq;
-    record.updatedAt = ts;
+    if (isUpdate(event)) record.updatedAt = ts;
     switch (event.type) {
       case "session_state":
         record.status = event.status;

@@ -76,6 +76,8 @@ export class SessionRuntime {
   runningRequests = 0;
   /** Resolves when the session is deleted. Null if nobody deletes it. */
   deletion: Promise<void> | null = null;
+  /** Resolves when the events of `recover` are committed, or delayed by a full disk. Null from then on, and if there are none. */
+  recovering: Promise<void> | null = null;
   readonly #options: SessionRuntimeOptions;
   readonly #driver: SessionDriver;
   readonly #projection: SessionProjection;
@@ -194,7 +196,13 @@ export class SessionRuntime {
 
   /** Ends the turn that a restart of the gateway interrupted. */
   recover(interrupted: OpenTurn | null): void {
-    this.#loop.apply(recover(this.#loop.state, interrupted));
+    const step = recover(this.#loop.state, interrupted);
+    this.#loop.apply(step);
+    if (step.events.length === 0) return;
+    const end = () => {
+      this.recovering = null;
+    };
+    this.recovering = this.log.whenPersisted().then(end, end);
   }
 
   /**

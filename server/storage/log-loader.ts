@@ -2,7 +2,7 @@ import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import { createUnshared, shareDatabase } from "./database-files.ts";
 import type { OpenDatabase } from "./open-database.ts";
 import { CONVERSATION_TYPES, createSession, EventInserter, projectEvent, saveTotals } from "./session-database.ts";
-import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "./session-totals.ts";
+import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, isUpdate, type SessionTotals } from "./session-totals.ts";
 
 const INSERT_TURN = "INSERT OR IGNORE INTO turns (turn_id, client_turn_id, state, body, position) VALUES (?, ?, 'ended', '', ?)";
 
@@ -29,7 +29,7 @@ export class LogLoader {
     const database = this.#database;
     const { type } = event;
     const seq = ++this.#totals.lastSeq;
-    this.#totals.updatedAt = ts;
+    if (isUpdate(event)) this.#totals.updatedAt = ts;
     this.#rows.add(seq, type, json);
     if (isCounted(type)) this.#totals = addEvent(this.#totals, event as CountedEvent);
     if (type === "turn_started") database.statement(INSERT_TURN).run(event.turnId, event.clientTurnId ?? null, seq);

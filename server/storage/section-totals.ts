@@ -1,7 +1,7 @@
 import type { Section } from "../../log/journal-format.ts";
 import { frameAt } from "../../log/text-frame.ts";
 import { eventTypeOf } from "../wire/event-json.ts";
-import { addEvent, type CountedEvent, isCounted, type SessionTotals } from "./session-totals.ts";
+import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "./session-totals.ts";
 
 /** Receives an event of a section. `counted` is the parsed event if it changes more than `lastSeq` and `updatedAt`. */
 export type SectionVisitor = (seq: number, type: string, json: string, counted: CountedEvent | undefined) => void;
@@ -19,16 +19,18 @@ export function isGap(lastSeq: number, section: Section): boolean {
 export function addSection(before: SessionTotals, { firstSeq, payload }: Section, visit?: SectionVisitor): SessionTotals {
   let totals = before;
   let seq = firstSeq;
-  let last = "";
+  let lastUpdate: string | undefined;
   for (let offset = 0; offset < payload.length; seq++) {
     const { start, end } = frameAt(payload, offset);
     offset = end;
     if (seq <= before.lastSeq) continue;
-    last = payload.toString("utf8", start, end);
-    const type = eventTypeOf(last);
-    const counted = isCounted(type) ? (JSON.parse(last) as CountedEvent) : undefined;
+    const json = payload.toString("utf8", start, end);
+    const type = eventTypeOf(json);
+    const counted = isCounted(type) ? (JSON.parse(json) as CountedEvent) : undefined;
     if (counted !== undefined) totals = addEvent(totals, counted);
-    visit?.(seq, type, last, counted);
+    if (counted === undefined || isUpdate(counted)) lastUpdate = json;
+    visit?.(seq, type, json, counted);
   }
-  return last === "" ? totals : { ...totals, lastSeq: seq - 1, updatedAt: (JSON.parse(last) as { ts: number }).ts };
+  const updatedAt = lastUpdate === undefined ? before.updatedAt : (JSON.parse(lastUpdate) as { ts: number }).ts;
+  return { ...totals, lastSeq: Math.max(before.lastSeq, seq - 1), updatedAt };
 }

@@ -14,7 +14,7 @@ import { addDecimals } from "../foundation/decimal.ts";
 export interface SessionTotals {
   status: SessionStatus;
   lastSeq: number;
-  /** Unix milliseconds of the last event. */
+  /** Unix milliseconds of the last event for which `isUpdate` holds. */
   updatedAt: number;
   inputTokens: number;
   outputTokens: number;
@@ -69,6 +69,11 @@ const COUNTED = new Set<string>([
 
 export function isCounted(type: string): boolean {
   return COUNTED.has(type);
+}
+
+/** Whether an event sets `updatedAt`. The end of an agent does not, so that sessions keep their order when the gateway restarts. */
+export function isUpdate(event: { readonly type: string; readonly status?: unknown }): boolean {
+  return event.type !== "session_state" || (event.status !== "deactivating" && event.status !== "inactive");
 }
 
 /** Returns the totals after an event. */

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { UploadedFile } from "../../generated/gateway/types.ts";
 import { StorageError } from "../../log/storage-error.ts";
 import { fromRow, type SessionRow } from "../sessions/session-record.ts";
@@ -70,17 +71,21 @@ async function removeOldArchives({ by }: ExportInput, { storage, uploads, tenant
 
 /** Returns the IDs of the sessions in the archive. */
 async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportContext, "what" | "sessionIds">): Promise<string[]> {
-  const { storage, tenantId, call, limits, progress } = context;
+  const { storage, directory, tenantId, call, limits, progress } = context;
   const registry = { kind: "registry", tenantId } as const;
-  const chosen = "is_copying = 0 AND (? IS NULL OR id = ?)";
-  const one = [sessionId ?? null, sessionId ?? null];
-  const listed = await storage.query<{ id: string }>(registry, `SELECT id FROM sessions WHERE ${chosen} ORDER BY id`, one);
+  type Listed = Pick<SessionRow, "id" | "status">;
+  const listed = await (sessionId === undefined
+    ? storage.query<Listed>(registry, "SELECT id, status FROM sessions WHERE is_copying = 0 ORDER BY id", [])
+    : storage.query<Listed>(registry, "SELECT id, status FROM sessions WHERE is_copying = 0 AND id = ?", [sessionId]));
   if (listed.length > limits.archiveItems) {
     throw new TransferError(`The tenant has ${listed.length} sessions. An archive can have ${limits.archiveItems}. Delete some first.`);
   }
   const exported: string[] = [];
   const add = async (thread: ThreadCall<ArchiveExport>, from: number) => {
-    const ids = listed.slice(from, from + BATCH).map(({ id }) => id);
+    const batch = listed.slice(from, from + BATCH);
+    const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
+    await directory.recovery.complete(tenantId, live);
+    const ids = batch.map(({ id }) => id);
     await Promise.all(ids.map((id) => storage.applyJournal({ sessionId: id }).catch(unlessCorrupt)));
     const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
     return thread("addSessions", (await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)])).map(fromRow));

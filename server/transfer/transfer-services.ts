@@ -24,7 +24,7 @@ export interface TransferServices {
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType">;
-  readonly directory: Pick<SessionDirectory, "find" | "openTenant">;
+  readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly members: Pick<MemberDirectory, "current" | "list">;

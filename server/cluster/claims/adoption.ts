@@ -12,7 +12,8 @@ const RETRY_MS = [1000, 5000, 30_000, 120_000, 600_000];
 
 const OF_GONE = "owner IN (SELECT id FROM gateways WHERE gone)";
 const ORPHANS = `
-  SELECT key, tenant_id AS "tenantId" FROM claims WHERE ${OF_GONE} AND split_part(key, '/', 1) = ANY ($1) ORDER BY random() LIMIT ${AT_ONCE}`;
+  SELECT key, tenant_id AS "tenantId" FROM claims WHERE ${OF_GONE} AND split_part(key, '/', 1) = ANY ($1) AND key <> ALL ($2)
+  ORDER BY random() LIMIT ${AT_ONCE}`;
 /** Other kinds lapse after some time, because only a gateway of the next version may know them. */
 const LAPSE = `
   DELETE FROM claims WHERE owner IN (SELECT id FROM gateways WHERE gone AND (gone_at < now() - interval '1 hour' OR key LIKE '${LOCK}/%'))
@@ -20,6 +21,8 @@ const LAPSE = `
 
 /** Takes over the claims of gateways that are gone. */
 export class Adoption {
+  /** Returns the keys of claims for which nobody waits. They are adopted after all others. */
+  idleKeys: () => Promise<readonly string[]> = async () => [];
   readonly #database: Database;
   readonly #claims: Claims;
   readonly #log: Logger;
@@ -27,6 +30,8 @@ export class Adoption {
   readonly #runs = new Coalesced(() => this.#adoptAll());
   readonly #hasRoom: () => Promise<boolean>;
   #isOn = false;
+  /** Result of `idleKeys` since the last call of `run`; empty once only these claims are left. */
+  #idle: Promise<readonly string[]> | undefined;
 
   /** @param hasRoom whether the disk has room for the copies of what is adopted */
   constructor(database: Database, claims: Claims, hasRoom: () => Promise<boolean>, log: Logger) {
@@ -54,6 +59,7 @@ export class Adoption {
 
   /** Resolves when no claim of a gateway that is gone is left. Never rejects. */
   run(): Promise<void> {
+    this.#idle = undefined;
     return this.#runs.run().catch((error: unknown) => {
       if (this.#isOn) this.#log.warn({ error }, "taking over from a gateway failed");
     });
@@ -72,10 +78,23 @@ export class Adoption {
 
   async #adoptAll(): Promise<void> {
     while (this.#isOn) {
-      const orphans = await this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()]]);
+      const orphans = await this.#nextOrphans();
       if (orphans.length === 0 || !(await this.#hasRoom()) || !this.#isOn) return;
       await Promise.all(orphans.map((claim) => this.#adopt(claim)));
     }
+  }
+
+  async #nextOrphans(): Promise<Claim[]> {
+    const find = (except: readonly string[]) => this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()], except]);
+    const some = await find([]);
+    if (some.length < AT_ONCE) return some;
+    this.#idle ??= this.idleKeys();
+    const reading = this.#idle;
+    const idle = await reading;
+    const urgent = idle.length === 0 ? some : await find(idle);
+    if (urgent.length > 0) return urgent;
+    if (this.#idle === reading) this.#idle = Promise.resolve([]);
+    return some;
   }
 
   #adoptOrLog(claim: Claim, failures: number): Promise<void> {

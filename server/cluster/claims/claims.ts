@@ -77,6 +77,13 @@ export class Claims {
     return (await this.#database.query<{ key: string }>(sql, [keys])).map(({ key }) => key);
   }
 
+  /** Returns the keys that no running gateway has had for 10 seconds, the time within which it continues what it has taken over. */
+  async unsteady(keys: readonly string[]): Promise<string[]> {
+    const sql = `SELECT unnest($1::text[]) AS key EXCEPT
+      SELECT key FROM claims JOIN gateways ON id = owner WHERE key = ANY ($1) AND NOT gone AND since < now() - interval '10 seconds'`;
+    return (await this.#database.query<{ key: string }>(sql, [keys])).map(({ key }) => key);
+  }
+
   /** See `Gateways.claim`. @param despiteDrain whether to claim it even while there is a `successor` */
   claim({ key, tenantId }: Claim, despiteDrain = key.startsWith(`${LOCK}/`)): Promise<void> {
     return this.#queue.run(key, async () => {

@@ -7,7 +7,7 @@ import { type KeptAnswer, storeJournaledAnswer } from "../../storage/kept-answer
 import { deletionOf, updateTotals } from "../../storage/registry-projection.ts";
 import type { Statement } from "../../storage/requests.ts";
 import { entriesOf, isRecorded } from "../../storage/session-entries.ts";
-import { addEvent, type CountedEvent, isCounted, type SessionTotals } from "../../storage/session-totals.ts";
+import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../storage/session-totals.ts";
 import { accountsOf } from "../../storage/turn-accounts.ts";
 import { eventTypeOf } from "../../wire/event-json.ts";
 
@@ -45,7 +45,7 @@ export class SessionTally {
       const [text = ""] = texts;
       if (kind === SECTION.events) {
         if (this.#addEvents(firstSeq, texts, recorded)) isNotable = true;
-        lastEvent = texts.at(-1);
+        lastEvent = texts.findLast((json) => !isCounted(eventTypeOf(json)) || isUpdate(JSON.parse(json))) ?? lastEvent;
         continue;
       }
       isNotable = true;

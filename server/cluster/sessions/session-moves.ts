@@ -3,7 +3,7 @@ import type { TenantGate } from "../../platform/tenant-gate.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Cluster } from "../cluster.ts";
-import { SESSION, sessionOf } from "./session-ownership.ts";
+import { SESSION, sessionKey, sessionOf } from "./session-ownership.ts";
 
 /** Time at rest after which a session is released, and interval of the check, in ms. */
 const REST_MS = 60_000;
@@ -12,6 +12,11 @@ const CHECK_MS = 10_000;
 /** Continues the sessions of gateways that are gone, and releases those of this one that rest. */
 export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): void {
   cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseResting(REST_MS));
+  cluster.adoption.idleKeys = async () => {
+    // A registry that cannot be read is reported when its sessions are adopted.
+    const live = await Promise.allSettled((await directory.tenants()).map((tenantId) => directory.recovery.live(tenantId)));
+    return live.flatMap((read) => (read.status === "fulfilled" ? read.value.idle.map(sessionKey) : []));
+  };
   cluster.adopt(SESSION, async (claim: Claim) => {
     const sessionId = sessionOf(claim);
     await cluster.sync();

@@ -71,6 +71,10 @@ export class SessionOwnership implements SessionOwners {
     return (await this.#claims.unclaimed(sessionIds.map(sessionKey))).map((key) => sessionOf({ key }));
   }
 
+  async withoutSteadyOwner(sessionIds: readonly string[]): Promise<string[]> {
+    return (await this.#claims.unsteady(sessionIds.map(sessionKey))).map((key) => sessionOf({ key }));
+  }
+
   async #tally(tenantId: string, sessionId: string, hydrated: HydratedSession | null): Promise<void> {
     const { local, logs } = this.#storage;
     const sql = "SELECT agent_type, copied_seq FROM sessions WHERE id = ?";

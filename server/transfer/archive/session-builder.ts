@@ -37,10 +37,12 @@ export async function buildLog(draft: SessionDraft, write: (append: AppendEvent)
   const log = new LogLoader(staging.sessionDatabase(id), { sessionId: id, tenantId, epoch });
   let openTurn: ReadTurn | null = null;
   let turnUnits = 0;
+  let lastTs = 0;
   const append: AppendEvent = (event, ts) => {
     // Serialize it again: SQLite and clients must read what was validated, also if the text had a key twice.
     const json = wellFormedJson(serializeDurable(event, logHead(id, log.totals.lastSeq + 1, ts)));
     log.add(event, ts, originalId === id ? json : relinkKeptFiles(json, originalId, id));
+    lastTs = ts;
     openTurn = trackTurn(openTurn, event);
     turnUnits = openTurn === null || event.type === "turn_started" ? 0 : turnUnits + json.length;
     if (turnUnits > TURN_UNITS) throw new TransferError(`A turn exceeds the maximum size of ${LIMITS.turnBytes} bytes.`);
@@ -50,7 +52,7 @@ export async function buildLog(draft: SessionDraft, write: (append: AppendEvent)
   };
   try {
     await write(append);
-    for (const event of logEnding(log.totals.status, openTurn)) append(event, log.totals.updatedAt);
+    for (const event of logEnding(log.totals.status, openTurn)) append(event, lastTs);
     log.finish();
   } catch (error) {
     log.close();

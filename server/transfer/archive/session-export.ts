@@ -30,6 +30,7 @@ export interface SessionExportOptions {
 const PAGE_EVENTS = 256;
 /** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
 const LINES = "SELECT CAST(group_concat(json, char(10)) || char(10) AS BLOB) FROM events WHERE seq > ? AND seq <= ?";
+const TIME = "SELECT json ->> 'ts' FROM events WHERE seq = ?";
 /** Events from the last start or end of a turn on. */
 const LAST_TURN = `
   SELECT json FROM events WHERE seq >= (
@@ -93,7 +94,8 @@ function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
     for (const json of database.prepare<[], string>(LAST_TURN).pluck().iterate()) {
       openTurn = trackTurn(openTurn, JSON.parse(json) as DurableEvent);
     }
-    const headOf = (index: number) => logHead(sessionId, totals.last_seq + 1 + index, totals.updated_at);
+    const lastTs = database.prepare<[number], number>(TIME).pluck().get(totals.last_seq) ?? 0;
+    const headOf = (index: number) => logHead(sessionId, totals.last_seq + 1 + index, lastTs);
     yield* linePieces(logEnding(totals.status, openTurn).map((event, index) => wellFormedJson(serializeDurable(event, headOf(index)))));
   } finally {
     database.close();

@@ -302,7 +302,9 @@ class Session(TypedDict):
     createdAt: Instant
     """Creation time."""
     updatedAt: Instant
-    """Time of the last change to the session or of the last event in its log, whichever is later."""
+    """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
+    `deactivating` or `inactive` does not count, so a restart of the gateway keeps the order of sessions.
+    """
     lastSeq: Count
     """`seq` of the newest event of the log; 0 if the log is empty."""
     createdBy: UserId

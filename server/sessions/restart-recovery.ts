@@ -1,0 +1,139 @@
+import type { SessionStatus } from "../../generated/gateway/types.ts";
+import { Elsewhere } from "../foundation/gateways.ts";
+import type { TenantGate } from "../platform/tenant-gate.ts";
+import { GatewayError } from "../request/gateway-error.ts";
+import type { Storage } from "../storage/storage.ts";
+import { BackgroundRecovery } from "./background-recovery.ts";
+import type { AgentHosts } from "./hosting/agent-hosts.ts";
+import type { SessionOwners } from "./session-owners.ts";
+import type { SessionRow } from "./session-record.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
+
+export interface RestartRecoveryOptions {
+  readonly storage: Pick<Storage, "query">;
+  readonly gate: Pick<TenantGate, "isActive">;
+  readonly hosts: Pick<AgentHosts, "has">;
+  /** Absent for a gateway that is alone. */
+  readonly owners?: SessionOwners | undefined;
+  /** Returns a session. Recovers it if it is not in memory. */
+  readonly load: (tenantId: string, sessionId: string) => Promise<SessionRuntime>;
+  /** See `SessionLoader.settleAll`. */
+  readonly settleAll: (tenantId: string) => Promise<void>;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** IDs of the sessions whose rows show an agent or a turn. */
+interface LiveSessions {
+  /** Sessions with a running or queued turn, or whose agent is starting. */
+  readonly working: string[];
+  readonly idle: string[];
+}
+
+const LIVE = "SELECT id, status, queued_turns, is_copying FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
+
+/** Whether a session has an agent, and no running turn. */
+export function hasIdleAgent(status: SessionStatus): boolean {
+  return status === "ready" || status === "deactivating";
+}
+
+/**
+ * Decides when the sessions that an earlier process has left are loaded, which recovers them. Those with turns come first. Idle ones, of
+ * which there may be thousands, follow in the background, unless a request needs one earlier.
+ */
+export class RestartRecovery {
+  readonly #options: RestartRecoveryOptions;
+  readonly #background = new BackgroundRecovery((tenantId, sessionId) => this.#recover(tenantId, [sessionId]));
+  #isClosed = false;
+
+  constructor(options: RestartRecoveryOptions) {
+    this.#options = options;
+  }
+
+  /** Recovers the sessions with turns, and begins to recover the others. Call it before a tenant is used. */
+  async openTenant(tenantId: string): Promise<void> {
+    // In a cluster, other gateways are running turns of the tenant. Each session is recovered when it is claimed.
+    if (this.#options.owners !== undefined) return;
+    await this.#options.settleAll(tenantId);
+    const { working, idle } = await this.live(tenantId);
+    await this.#recover(tenantId, working);
+    this.#later(tenantId, idle);
+  }
+
+  /**
+   * Recovers what is left of an open tenant after a start or a suspension; in a cluster the sessions that no takeover reaches. Resolves when
+   * only idle sessions remain whose agents have ended.
+   */
+  async resumeTenant(tenantId: string): Promise<void> {
+    const { owners, hosts } = this.#options;
+    const live = await this.live(tenantId);
+    const unowned = (ids: string[]) => (owners === undefined || ids.length === 0 ? ids : owners.withoutOwner(ids));
+    await this.#recover(tenantId, await unowned(live.working));
+    const idle = await unowned(live.idle);
+    // The start ends the agents that no session has taken by then.
+    const hosted = idle.filter((id) => hosts.has(id));
+    await this.#recover(tenantId, hosted);
+    this.#later(tenantId, idle);
+  }
+
+  /** Recovers no further session of a tenant until `resumeTenant`. */
+  stopTenant(tenantId: string): void {
+    this.#background.cancel(tenantId);
+  }
+
+  /** Leaves the remaining sessions to the next start. */
+  close(): void {
+    this.#isClosed = true;
+    this.#background.cancel();
+  }
+
+  /** Recovers sessions whose databases are read without `SessionDirectory.find`. Resolves when their events are committed. */
+  async complete(tenantId: string, sessionIds: readonly string[]): Promise<void> {
+    await Promise.all(sessionIds.map(async (id) => (await this.#tryLoad(tenantId, id))?.recovering));
+  }
+
+  /** Reads the sessions of a tenant that need a recovery unless a gateway has them in memory. */
+  async live(tenantId: string): Promise<LiveSessions> {
+    const { storage, owners } = this.#options;
+    type Row = Pick<SessionRow, "id" | "status" | "queued_turns" | "is_copying">;
+    const rows = await storage.query<Row>({ kind: "registry", tenantId }, LIVE, []);
+    const live: LiveSessions = { working: [], idle: [] };
+    for (const { id, status, queued_turns, is_copying } of rows) {
+      // A request is copying this fork. In a cluster, its claim protects it.
+      if (is_copying === 1 && owners === undefined) continue;
+      (hasIdleAgent(status) && queued_turns === 0 ? live.idle : live.working).push(id);
+    }
+    return live;
+  }
+
+  /**
+   * Returns the sessions whose agents have ended with their gateway. In a cluster, the result includes sessions that were claimed just now, of
+   * which only the owner knows whether it has recovered them.
+   *
+   * @param sessionIds sessions that are not in memory, and whose rows show an idle agent
+   */
+  async withoutAgent(sessionIds: readonly string[]): Promise<string[]> {
+    const { hosts, owners } = this.#options;
+    const ids = sessionIds.filter((id) => !hosts.has(id));
+    return owners === undefined || ids.length === 0 ? ids : owners.withoutSteadyOwner(ids);
+  }
+
+  #later(tenantId: string, sessionIds: readonly string[]): void {
+    if (!this.#isClosed) this.#background.add(tenantId, sessionIds);
+  }
+
+  async #recover(tenantId: string, sessionIds: readonly string[]): Promise<void> {
+    for (const id of sessionIds) await this.#tryLoad(tenantId, id);
+  }
+
+  async #tryLoad(tenantId: string, sessionId: string): Promise<SessionRuntime | undefined> {
+    const { gate, load, warn } = this.#options;
+    if (this.#isClosed || !gate.isActive(tenantId)) return undefined;
+    try {
+      return await load(tenantId, sessionId);
+    } catch (error) {
+      const isDeleted = error instanceof GatewayError && error.code === "SESSION_NOT_FOUND";
+      if (!isDeleted && !(error instanceof Elsewhere)) warn(tenantId, sessionId, "recovering a session failed", error);
+      return undefined;
+    }
+  }
+}
