@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { AGENT_METHODS, CLIENT_METHODS } from "../../generated/acp/methods.ts";
@@ -250,7 +251,19 @@ test("the methods that a client may be asked for are those of the protocol", () 
 });
 
 test("what is generated loads nothing but its own", async () => {
-  const files = await emitAcp();
+  const files = await emitAcp(protocolDocument());
   expect([...files.keys()]).toEqual(["validators.js", "validators.d.ts", "methods.ts"].map((name) => `generated/acp/${name}`));
   expect(files.get("generated/acp/validators.js")).not.toMatch(/require\(|^import /m);
 });
+
+test("a method of ACP whose permissions the spec does not state fails to generate", async () => {
+  const document = protocolDocument();
+  for (const table of document.protocols.flatMap(({ accessTables }) => accessTables)) {
+    table.rows = table.rows.filter(({ name }) => name !== "session/delete");
+  }
+  await expect(emitAcp(document)).rejects.toThrow("The ACP method session/delete has no permission.");
+});
+
+function protocolDocument(): ProtocolDocument {
+  return JSON.parse(readFileSync(new URL("../../generated/protocol.json", import.meta.url), "utf8")) as ProtocolDocument;
+}

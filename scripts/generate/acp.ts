@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { Ajv } from "ajv";
 import standaloneCode from "ajv/dist/standalone/index.js";
 import { docComment, propertyName } from "../../spec/protocol/src/emit/source-code.ts";
@@ -28,12 +29,21 @@ interface Schema {
   $defs: Record<string, Definition>;
 }
 
-/** Emits validators for the Agent Client Protocol: for the calls of clients, and for their responses to calls of the gateway. */
-export async function emitAcp(): Promise<Map<string, string>> {
+/**
+ * Emits validators for the Agent Client Protocol: for the calls of clients, and for their responses to calls of the gateway.
+ *
+ * @throws Error if the spec does not state the permissions of a method that clients can call
+ */
+export async function emitAcp({ protocols }: ProtocolDocument): Promise<Map<string, string>> {
   const { $defs } = JSON.parse(await readFile(SCHEMA, "utf8")) as Schema;
   const named = Object.entries($defs).map(([name, definition]) => ({ name, definition, method: definition["x-method"] ?? "" }));
   const of = (side: string, ending: RegExp) => named.filter(({ name, definition }) => definition["x-side"] === side && ending.test(name));
   const calls = of("agent", /(Request|Notification)$/);
+  const rows = protocols.flatMap(({ accessTables }) => accessTables).find(({ name }) => name === "AcpMethod")?.rows ?? [];
+  const undeclared = calls.find(({ method }) => !rows.some(({ name }) => name === method));
+  if (undeclared !== undefined) {
+    throw new Error(`The ACP method ${undeclared.method} has no permission. Add it with @needs to AcpMethod in spec/acp/acp.tsp.`);
+  }
   const answers = of("client", /Response$/);
   return new Map(
     Object.entries({

@@ -14,13 +14,14 @@ export interface CompiledSpec {
 /**
  * Compiles a spec in memory.
  *
- * @throws Error with the diagnostics of the compiler if the spec is invalid
+ * @throws Error with the diagnostics of the compiler if the spec has errors or warnings
  */
 export async function compileSpec(main: string): Promise<CompiledSpec> {
   const files = new Map<string, string>();
   const program = await compile(capturingHost(files), main, {
     emit: ["@diminuendo/typespec-protocol", "@typespec/openapi3", "@typespec/json-schema"],
     outputDir: OUTPUT,
+    warningAsError: true,
     options: {
       "@typespec/openapi3": { "openapi-versions": ["3.1.0", "3.0.0"], "file-type": "json", "omit-unreachable-types": true },
       "@typespec/json-schema": { "file-type": "json" },

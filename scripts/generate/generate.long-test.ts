@@ -123,6 +123,7 @@ test.each([
 test.each([
   ["breaks the language", (text: string) => `${text}\nmodel {`],
   ["breaks a rule of the protocol", (text: string) => `${text}\n@message model Lost { type: "lost" }`],
+  ["has an endpoint without a permission", (text: string) => `${text}\n@route("/lost") @post op lost(): Deleted | Problem;`],
 ])("a spec that %s generates nothing, and the author is told where", async (_, rewrite) => {
   const before = await contents(copy.root);
   const restore = await change("spec/gateway/members.tsp", rewrite);

@@ -107,7 +107,7 @@ async function generate(): Promise<Map<string, string>> {
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
   for (const [path, content] of await emitReference(document, examplesOf, documents)) generated.set(path, content);
   for (const [path, content] of await emitGateway(document)) generated.set(path, content);
-  for (const [path, content] of await emitAcp()) generated.set(path, content);
+  for (const [path, content] of await emitAcp(document)) generated.set(path, content);
   for (const [path, content] of emitConcordance(document)) generated.set(path, content);
   for (const [path, content] of emitSdk(document)) generated.set(path, content);
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);

@@ -110,8 +110,8 @@ export class OperationPipeline {
     }
     const { authenticator } = this.#options;
     if (row.forOperators) return authenticator.operator(token ?? "", address);
-    // An endpoint without a permission is open to everybody with a token.
-    return row.permission === null ? authenticator.identify(token ?? "", address) : authenticator.authenticate(token ?? "", address);
+    // A public endpoint is open to everybody with a token, also to those who are not members.
+    return row.isPublic ? authenticator.identify(token ?? "", address) : authenticator.authenticate(token ?? "", address);
   }
 
   /**

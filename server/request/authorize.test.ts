@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
+import { MESSAGES } from "../../generated/gateway/messages.ts";
 import { SseClient } from "../testing/sse-client.ts";
 import { startTestGateway } from "../testing/test-gateway.ts";
+import { checkPermission } from "./authorize.ts";
+import type { Membership } from "./membership.ts";
 
 test("messages accept a session ID in upper case, and replies have it in lower case", async () => {
   const gateway = await startTestGateway();
@@ -48,4 +51,13 @@ test("an unknown session ID fails with SESSION_NOT_FOUND in either case", async 
     });
     expect((await gateway.request("GET", `/api/v1/sessions/${sessionId}`)).status).toBe(404);
   }
+});
+
+test("a request without a permission is rejected unless its rule is public, even for a caller with all permissions", () => {
+  const owner = { may: () => true } as unknown as Membership;
+  const forbidden = expect.objectContaining({ code: "FORBIDDEN" });
+  expect(() => checkPermission(MESSAGES.ping, {}, owner)).not.toThrow();
+  expect(() => checkPermission({ ...MESSAGES.ping, isPublic: false }, {}, owner)).toThrow(forbidden);
+  expect(() => checkPermission(MESSAGES.manage_members, { action: "list" }, owner)).not.toThrow();
+  expect(() => checkPermission(MESSAGES.manage_members, { action: "unknown" }, owner)).toThrow(forbidden);
 });

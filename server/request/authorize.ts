@@ -10,6 +10,10 @@ import { NO_ROLE } from "./role-grant.ts";
 export interface AccessRule {
   readonly permission: Permission | null;
   readonly permissionWhen?: { readonly property: string; readonly byValue: Readonly<Record<string, Permission>> } | null;
+  /** Whether the spec states that it requires no permission. */
+  readonly isPublic: boolean;
+  /** Whether only operators can do it, which their authentication ensures. */
+  readonly forOperators?: boolean;
   readonly sessionScoped: boolean;
   /** Whether only people can do it, and only after a recent sign-in. */
   readonly stepUp?: boolean;
@@ -23,17 +27,19 @@ export interface SessionFinder<Session = SessionRef> {
 /** Returns the permission that a request requires; null if none. */
 export function requiredPermission(rule: AccessRule, request: Readonly<Record<string, unknown>>): Permission | null {
   const conditional = rule.permissionWhen;
-  return conditional ? (conditional.byValue[String(request[conditional.property])] ?? null) : rule.permission;
+  return conditional?.byValue[String(request[conditional.property])] ?? rule.permission;
 }
 
 /**
- * Checks that the caller has the permission that a request requires.
+ * Checks that the caller has the permission that a request requires. Rejects everybody if the rule has none and is not public, so that
+ * a mistake in the spec opens nothing.
  *
  * @throws GatewayError FORBIDDEN
  */
 export function checkPermission(rule: AccessRule, request: Readonly<Record<string, unknown>>, membership: Membership): void {
   const permission = requiredPermission(rule, request);
   if (permission !== null) requirePermission(membership, permission);
+  else if (!rule.isPublic && rule.forOperators !== true) throw new GatewayError("FORBIDDEN", "No permission allows this request.");
   if (rule.stepUp === true) requireRecentSignIn(membership, Date.now());
 }
 

@@ -348,6 +348,7 @@ model GetEvents {
 @chapter("Connection")
 @handledBy("connection")
 @reply(Pong)
+@publicAccess
 model Ping {
   ...ClientMessage<"ping">;
 

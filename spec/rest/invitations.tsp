@@ -117,6 +117,7 @@ interface Invitations {
    */
   @post
   @route("/{invitationId}/accept")
+  @publicAccess
   @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
   accept(@path invitationId: InvitationId, @body body: InvitationToken): {
     @body body: AcceptedInvitation;

@@ -19,6 +19,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
     authenticated,
     { name: "permission", type: "Permission | null", of: ({ permission }) => literal(permission) },
     {
+      name: "isPublic",
+      type: "boolean",
+      doc: "The spec states that it requires no permission.",
+      of: (operation) => String(operation.publicAccess === true || !operation.authenticated),
+    },
+    {
       name: "stepUp",
       type: "boolean",
       doc: "Only people can call it, and only after a recent sign-in.",

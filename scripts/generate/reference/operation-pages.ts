@@ -25,13 +25,14 @@ export function operationHeading({ method, path }: OperationModel): string {
 }
 
 function operationSection(protocol: ProtocolModel, operation: OperationModel, full: Examples): string {
-  const { doc, permission, forOperators, access, authenticated, parameters, body, responses, errors } = operation;
+  const { doc, permission, publicAccess, forOperators, access, authenticated, parameters, body, responses, errors } = operation;
   return page(
     heading(2, operationHeading(operation)),
     doc,
     list(
       [
         authenticated ? "" : "No token required.",
+        publicAccess ? "Requires a token, but no permission." : "",
         forOperators ? "Only for operators." : "",
         permission === null ? "" : `Requires the permission ${toPermission(permission)}.`,
         access === null || access === "none" ? "" : `Requires a key with ${access} access.`,

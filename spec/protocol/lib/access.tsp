@@ -37,6 +37,12 @@ extern dec permissionWhen(
   permission: EnumMember
 );
 
+/**
+ * Marks a message or operation that requires no permission: every authenticated caller can use it. In a protocol with permissions, one
+ * without a permission and without this marker causes a warning.
+ */
+extern dec publicAccess(target: Model | Operation);
+
 /** Marks an operation that only people can call, and only after a recent sign-in. */
 extern dec stepUp(target: Operation);
 

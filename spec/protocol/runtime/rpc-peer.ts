@@ -100,7 +100,8 @@ type Arguments<Params> = object extends Params ? [params?: Params] : [params: Pa
 interface Response {
   id: CallId;
   result?: unknown;
-  error?: { code: number; message: string; data?: unknown };
+  /** Some libraries send null beside a result. */
+  error?: { code: number; message: string; data?: unknown } | null;
 }
 
 interface Waiting {
@@ -187,7 +188,7 @@ export class RpcPeer<Sent extends Calls<Sent>, Notified extends Record<keyof Not
   #settle({ id, result, error }: Response): undefined {
     const waiting = this.#waiting.get(id);
     this.#waiting.delete(id);
-    if (error === undefined) waiting?.resolve(result);
+    if (error === undefined || error === null) waiting?.resolve(result);
     else waiting?.reject(new RpcError(error.code, error.message, error.data));
   }
 

@@ -78,6 +78,7 @@ export const roleEnums = stateOf<true>(stateKeys.roles);
 export const roleGrants = stateOf<EnumMember[]>(stateKeys.grants);
 export const requiredPermissions = stateOf<EnumMember>(stateKeys.permission);
 export const conditionalPermissions = stateOf<ConditionalPermission[]>(stateKeys.permissionWhen);
+export const publicAccesses = stateOf<true>(stateKeys.publicAccess);
 export const stepUps = stateOf<true>(stateKeys.stepUp);
 export const operatorsOnly = stateOf<true>(stateKeys.forOperators);
 export const expensives = stateOf<true>(stateKeys.expensive);
@@ -149,6 +150,7 @@ export const $decorators = {
       const list = conditionalPermissions.get(context.program, target) ?? [];
       conditionalPermissions.set(context.program, target, [{ property, value, permission }, ...list]);
     },
+    publicAccess: (context: Context, target: Model | Operation) => publicAccesses.set(context.program, target, true),
     stepUp: (context: Context, target: Operation) => stepUps.set(context.program, target, true),
     forOperators: (context: Context, target: Operation) => operatorsOnly.set(context.program, target, true),
     expensive: (context: Context, target: Operation) => expensives.set(context.program, target, true),

@@ -34,6 +34,20 @@ export const $lib = createTypeSpecLibrary({
         default: paramMessage`"${"name"}" is @sessionScoped but has neither @permission nor @permissionWhen. Declare the required permission.`,
       },
     },
+    "undeclared-access": {
+      severity: "warning",
+      messages: {
+        default: paramMessage`"${"name"}" has no permission. Add @permission, or @publicAccess if every authenticated caller may use it.`,
+        condition: paramMessage`"${"name"}" has no permission if the property of its @permissionWhen is absent. Add @permission, or give the property a default.`,
+        level: paramMessage`"${"name"}" has no @access, so it requires no permission. Write @access(Access.none) if anyone may call it.`,
+      },
+    },
+    "conflicting-access": {
+      severity: "warning",
+      messages: {
+        default: paramMessage`"${"name"}" is restricted by a permission or to operators, but ${"marker"} opens it to everybody. Remove one of them.`,
+      },
+    },
     "uncovered-value": {
       severity: "error",
       messages: { default: paramMessage`"${"name"}" has no permission for ${"property"} "${"value"}". Every value requires one.` },
@@ -182,6 +196,7 @@ export const $lib = createTypeSpecLibrary({
     grants: { description: "permissions of a role" },
     permission: { description: "permission of a message or operation" },
     permissionWhen: { description: "permissions that depend on a property" },
+    publicAccess: { description: "messages and operations that require no permission" },
     stepUp: { description: "operations that require a recent sign-in" },
     forOperators: { description: "operations that only operators can call" },
     expensive: { description: "operations with a rate limit of their own" },

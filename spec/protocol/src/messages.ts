@@ -28,6 +28,7 @@ export function messageModel(program: Program, schemas: SchemaWriter, model: Mod
           byValue: Object.fromEntries(conditional.map(({ value, permission }) => [value, wireName(permission)])),
         }
       : null,
+    ...(decorated.publicAccesses.get(program, model) ? { publicAccess: true } : {}),
     sessionProperty: sessionProperty === undefined ? null : propertyOnWire(program, model, sessionProperty),
     beforeAuthentication: decorated.unauthenticated.get(program, model) ?? false,
   };

@@ -69,6 +69,8 @@ export interface MessageModel extends Named {
   announces: { event: string; topic: string }[];
   permission: string | null;
   permissionWhen: ConditionalPermissions | null;
+  /** True if every authenticated caller can send it. */
+  publicAccess?: true;
   /** Property with the id of a session in the caller's tenant. */
   sessionProperty: string | null;
   beforeAuthentication: boolean;
@@ -186,6 +188,8 @@ export interface OperationModel {
   method: string;
   path: string;
   permission: string | null;
+  /** True if every authenticated caller can call it. */
+  publicAccess?: true;
   /** True if only people can call it, and only after a recent sign-in. */
   stepUp?: true;
   /** True if only the operators of the server can call it. */

@@ -30,6 +30,7 @@ function operationModel(program: Program, namespace: Namespace, schemas: SchemaW
     method: http.verb.toUpperCase(),
     path: http.path,
     permission: permission ? String(permission.value ?? permission.name) : null,
+    ...(decorated.publicAccesses.get(program, operation) ? { publicAccess: true } : {}),
     ...(decorated.stepUps.get(program, operation) ? { stepUp: true } : {}),
     ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),

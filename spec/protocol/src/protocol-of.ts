@@ -1,12 +1,12 @@
-import type { Enum, Model, Namespace, Program, Union } from "@typespec/compiler";
+import type { Enum, Model, Namespace, Operation, Program, Union } from "@typespec/compiler";
 import { protocols } from "./decorators.ts";
 
 /** Names in use by protocol. Two protocols of a program may use the same names. */
 export type NamesByProtocol = Map<Namespace | undefined, Map<string, string>>;
 
 /** Returns the protocol that a type belongs to. */
-export function protocolOf(program: Program, type: Model | Union | Enum): Namespace | undefined {
-  let namespace = type.namespace;
+export function protocolOf(program: Program, type: Model | Union | Enum | Operation): Namespace | undefined {
+  let namespace = (type.kind === "Operation" ? type.interface?.namespace : undefined) ?? type.namespace;
   while (namespace !== undefined && protocols.get(program, namespace) === undefined) namespace = namespace.namespace;
   return namespace;
 }

@@ -5,6 +5,7 @@ import { newestVersion } from "./newest-version.ts";
 import { type NamesByProtocol, protocolOf } from "./protocol-of.ts";
 import { checkRequirements } from "./requirements.ts";
 import { propertyOf } from "./tags.ts";
+import { checkAccess } from "./validate-access.ts";
 import { checkHandler, checkStatus } from "./validate-completeness.ts";
 import { checkConnection } from "./validate-connection.ts";
 import { checkExclusion, checkRaised, checkRpc, checkRpcCodes } from "./validate-rpc.ts";
@@ -39,7 +40,10 @@ export async function $onValidate(program: Program): Promise<void> {
       if (name !== undefined && protocolNames.has(name)) {
         reportDiagnostic(program, { code: "duplicate-protocol", format: { name }, target: namespace });
       }
-      if (name !== undefined) protocolNames.add(name);
+      if (name !== undefined) {
+        protocolNames.add(name);
+        checkAccess(program, namespace);
+      }
       checkRaised(program, namespace);
     },
     operation(operation) {

@@ -8,6 +8,8 @@ const COMPLETE = '@message @handledBy("desk") @reply(Done)';
 const RESULT = "model Rung {}";
 const METHOD = '@rpcMethod("ring") @returns(Rung) @access(Access.none) @repeatable(Repeat.read)';
 const RIGHT = "@permissions enum Right { ring }";
+const UNDECLARED = "has no permission. Add @permission, or @publicAccess if every authenticated caller may use it.";
+const NO_LEVEL = "has no @access, so it requires no permission. Write @access(Access.none) if anyone may call it.";
 const NO_SUCH_VALUE =
   "but the property has no such value. All of a message's @permissionWhen name the same property, a union of string literals.";
 const UNIQUE = "Messages must have different names; events with the same name must differ in a literal or a required property.";
@@ -102,6 +104,62 @@ const CASES: Case[] = [
     wrong: `${REPLY} ${COMPLETE} @sessionScoped model Ring { type: "ring"; sessionId: string; how: "once" }`,
     right: `${REPLY} ${RIGHT} ${COMPLETE} @sessionScoped @permissionWhen("how", "once", Right.ring) model Ring { type: "ring"; sessionId: string; how: "once" }`,
     says: '"Ring" is @sessionScoped but has neither @permission nor @permissionWhen. Declare the required permission.',
+  },
+  {
+    code: "undeclared-access",
+    what: "a message without a permission",
+    wrong: `${RIGHT} @message model Ring { type: "ring" }`,
+    right: `${RIGHT} @message @publicAccess model Ring { type: "ring" } @message @beforeAuthentication model Enter { type: "enter" }`,
+    says: `"Ring" ${UNDECLARED}`,
+  },
+  {
+    code: "undeclared-access",
+    what: "an operation without a permission, which an access level does not replace",
+    wrong: `${RIGHT} interface Bells { @access(Access.write) ring(): void }`,
+    right: `${RIGHT} op Base<T>(): T; interface Bells { @permission(Right.ring) ring is Base<void> }`,
+    says: `"Bells.ring" ${UNDECLARED}`,
+  },
+  {
+    code: "undeclared-access",
+    what: "an operation that needs no token only optionally",
+    wrong: `using TypeSpec.Http; ${RIGHT} @useAuth(NoAuth | BearerAuth) op ring(): void;`,
+    right: `using TypeSpec.Http; ${RIGHT} @useAuth(NoAuth) interface Bells { ring(): void } @route("/melt") @forOperators op melt(): void;`,
+    says: `"ring" ${UNDECLARED}`,
+  },
+  {
+    code: "undeclared-access",
+    what: "a permission that depends on an optional property",
+    wrong: `${RIGHT} @message @permissionWhen("how", "once", Right.ring) model Ring { type: "ring"; how?: "once" }`,
+    right: `${RIGHT} @message @permissionWhen("how", "once", Right.ring) model Ring { type: "ring"; how?: "once" = "once" }`,
+    says: '"Ring" has no permission if the property of its @permissionWhen is absent. Add @permission, or give the property a default.',
+  },
+  {
+    code: "undeclared-access",
+    what: "a method of a protocol with permissions",
+    wrong: `${RIGHT} @rpcMethod("ring") @returns(null) model Ring {}`,
+    right: `${RIGHT} @rpcMethod("ring") @returns(null) @sentBy(Sender.server) model Ring {}`,
+    says: `"Ring" ${NO_LEVEL}`,
+  },
+  {
+    code: "undeclared-access",
+    what: "an operation of a protocol with access levels",
+    wrong: `${RESULT} ${METHOD} model Ring {} op melt(): void;`,
+    right: `${RESULT} ${METHOD} model Ring {} @access(Access.write) op melt(): void;`,
+    says: `"melt" ${NO_LEVEL}`,
+  },
+  {
+    code: "conflicting-access",
+    what: "a permission of an operation without authentication",
+    wrong: `using TypeSpec.Http; ${RIGHT} @useAuth(NoAuth) interface Bells { @permission(Right.ring) ring(): void }`,
+    right: `using TypeSpec.Http; ${RIGHT} @useAuth(NoAuth) interface Bells { @useAuth(BearerAuth) @permission(Right.ring) ring(): void }`,
+    says: '"Bells.ring" is restricted by a permission or to operators, but @useAuth(NoAuth) opens it to everybody. Remove one of them.',
+  },
+  {
+    code: "conflicting-access",
+    what: "a permission of a message before authentication",
+    wrong: `${RIGHT} @message @beforeAuthentication @permission(Right.ring) model Ring { type: "ring" }`,
+    right: `${RIGHT} @message @permission(Right.ring) model Ring { type: "ring" }`,
+    says: '"Ring" is restricted by a permission or to operators, but @beforeAuthentication opens it to everybody. Remove one of them.',
   },
   {
     code: "uncovered-value",
@@ -379,8 +437,9 @@ test.each(CASES)("$code: $what", async ({ code, wrong, right, says }) => {
   expect(await diagnosed(chat(right))).toEqual([]);
 });
 
-test("every diagnostic is an error: a spec that is wrong generates nothing", () => {
-  expect(new Set(Object.values($lib.diagnostics).map(({ severity }) => severity))).toEqual(new Set(["error"]));
+test("only diagnostics about access are warnings, so that specs without the marker still generate", () => {
+  const warnings = Object.entries($lib.diagnostics).filter(([, { severity }]) => severity !== "error");
+  expect(warnings.map(([code]) => code)).toEqual(["undeclared-access", "conflicting-access"]);
 });
 
 test.each(["sessionId", "seq", "ts"])("a durable event without %s is told so", async (missing) => {

@@ -141,7 +141,7 @@ test("what a method ends with are its own errors and those of the whole protocol
       ${RING} @raises(Fault.GONE) model Ring {}
       @error model Failure { @body body: { code: Fault } }
       @route("/ring") @raises(Fault.BAD) @access(Access.read) op ring(): void | Failure;
-      @route("/health") op health(): void;
+      @route("/health") @useAuth(NoAuth) op health(): void;
     `),
   );
   expect(methods.map(({ errors }) => errors)).toEqual([["GONE", "BROKEN"]]);

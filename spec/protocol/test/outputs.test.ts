@@ -199,6 +199,7 @@ test("codes, permissions, roles and states have a type though no message names t
     @roles enum Rank { @grants(Right.ring) \`head ringer\` }
     @states enum Bell { @moves(Bell.loud) still, @live @moves(Bell.still) loud }
     ${MESSAGE}
+    @@publicAccess(Ring);
   `);
   expect(files["chat/error-codes.ts"]).toContain('export type ErrorCode = "NO_BELL";');
   expect(files["chat/permissions.ts"]).toContain('export type Permission = "bell:ring";');

@@ -133,3 +133,10 @@ test.each<[string, string, unknown]>([
 ])("a server receives %s", async (_, frame, answer) => {
   expect(await answered(frame)).toEqual(answer);
 });
+
+test("a response with a result and an error of null is a success", async () => {
+  const client = new RpcPeer<Calls, Notified>(CLIENT, { send: () => {} });
+  const sum = client.call("add", { a: 1 });
+  await client.receive('{"jsonrpc":"2.0","id":1,"result":2,"error":null}');
+  expect(await sum).toBe(2);
+});

@@ -95,6 +95,7 @@ export function emitDispatch(protocol: ProtocolModel): string {
     validate: validators.${message.model},
     permission: ${literal(message.permission)},
     permissionWhen: ${conditional},
+    isPublic: ${message.publicAccess === true || message.beforeAuthentication},
     sessionScoped: ${message.sessionProperty !== null},
     beforeAuthentication: ${message.beforeAuthentication},
     reply: ${literal(answers.length > 0 ? message.reply : null)},
@@ -123,6 +124,8 @@ export interface MessageRow {
   readonly permission: ${permission.name} | null;
   /** Permissions by the value of a property, if they depend on one. */
   readonly permissionWhen: { readonly property: string; readonly byValue: Readonly<Record<string, ${permission.name}>> } | null;
+  /** True if the spec states that the message requires no permission. */
+  readonly isPublic: boolean;
   /** True if \`sessionId\` must belong to the caller's tenant. */
   readonly sessionScoped: boolean;
   readonly beforeAuthentication: boolean;
