@@ -214,7 +214,8 @@ async def test_a_log_that_cannot_be_read_is_asked_for_at_growing_intervals() -> 
         nonlocal asked
         asked += 1
         snapshot = 'event: state_snapshot\ndata: {"replayFrom": 1, "epoch": "e"}\n\n'
-        return httpx.Response(200, text=f'{snapshot}event: error\ndata: {{"code": "INTERNAL", "message": "unreadable"}}\n\n')
+        error = 'event: error\ndata: {"code": "INTERNAL", "message": "unreadable"}\n\n'
+        return httpx.Response(200, text=snapshot + error, headers={"content-type": "text/event-stream"})
 
     async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
         rest = RestClient("http://gateway.example", http=http, retry=Backoff(0.001, 60))

@@ -3,6 +3,7 @@
 import json
 from collections.abc import AsyncIterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from http import HTTPStatus
 from io import SEEK_END
 from typing import IO, Any, Generic, Protocol, TypeVar
 from urllib.parse import quote
@@ -78,11 +79,15 @@ class Request:
     data: bytes | None = None
     """A body that is not JSON."""
     media_type: str = "application/json"
+    statuses: Sequence[int] = (200,)
+    """Statuses of the operation's successful responses. Any other success is from another server or operation."""
+    takes_key: bool = False
+    """Whether the operation supports an `Idempotency-Key`, so that repeated requests take effect only once."""
 
     @property
     def target(self) -> str:
-        """The path with its parameters inserted."""
-        return self.path.format_map({name: quote(str(value), safe="") for name, value in self.path_parameters.items()})
+        """The path with its parameters inserted. Raises ValueError if one cannot be a segment of a path."""
+        return self.path.format_map({name: _segment(name, value) for name, value in self.path_parameters.items()})
 
     @property
     def content(self) -> bytes | None:
@@ -98,6 +103,23 @@ class Request:
     def name(self) -> str:
         """Name of the request in messages."""
         return f"{self.method} {self.path}"
+
+
+def _segment(name: str, value: object) -> str:
+    """Encodes a path segment. Rejects those with which the URL would name another resource, such as the parent for `..`."""
+    if value is None or str(value) in ("", ".", ".."):
+        raise ValueError(f"{name} cannot be {value!r}.")
+    return quote(str(value), safe="")
+
+
+def json_of(status: int, content: bytes) -> Any:
+    """Parses the body of a successful response; None for status 204. Raises ValueError unless it is a JSON object."""
+    if status == HTTPStatus.NO_CONTENT:
+        return None
+    body = json.loads(content)
+    if not isinstance(body, dict):
+        raise ValueError("The body is not an object.")
+    return body
 
 
 class Requester(Protocol):

@@ -10,6 +10,8 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus, WebSocketExce
 from websockets.http11 import Response
 from websockets.typing import Subprotocol
 
+from ._redirects import is_same_server
+
 ABNORMAL = 1006
 """Close code of a connection that was lost without a close frame."""
 GOODBYE = 1.0
@@ -42,6 +44,14 @@ class _Connection(ClientConnection):
         super().data_received(data)
 
 
+class _Connect(connect):
+    """Follows only redirects within the server, because a client sends its credentials to whoever accepts the connection."""
+
+    def process_redirect(self, exc: Exception) -> Exception | str:
+        target = super().process_redirect(exc)
+        return exc if isinstance(target, str) and not is_same_server(self.uri, target) else target
+
+
 class WebSocket:
     """A WebSocket that starts to connect when it is created. Its owner is notified only after the constructor has returned."""
 
@@ -62,7 +72,7 @@ class WebSocket:
         self._outgoing: asyncio.Queue[str | None] = asyncio.Queue()
         """Messages to send; None is a ping."""
         self._is_over = False
-        self._connecting = connect(
+        self._connecting = _Connect(
             url,
             subprotocols=[Subprotocol(name) for name in subprotocols] or None,
             additional_headers=headers,

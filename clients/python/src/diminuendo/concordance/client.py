@@ -40,6 +40,7 @@ class ConcordanceClient:
     - ConcordanceError: the cluster rejected the call, which had no effect. `code` is the reason.
     - OutcomeUnknownError: the call is a write, and whether it took effect is unknown.
     - ConcordanceConnectionError: no node was reachable in time, or the client is closed. The call had no effect.
+    - ValueError: a namespace or key is None, empty, `.` or `..`. The call was not sent.
 
     `rest` has all operations of the REST API, `stream` all methods of the WebSocket.
     """

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import httpx
 
-from .._requester import Answer, Request
+from .._requester import Answer, Request, json_of
 from .._retry_policy import retry_policy_of
 from .attempts import Plan, make_call
 from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body
@@ -54,7 +54,7 @@ class NodeRequester:
             async with self._http.stream(
                 request.method, url, params=request.query, headers=self._headers(), timeout=self._timeout
             ) as response:
-                if response.status_code >= httpx.codes.MULTIPLE_CHOICES:
+                if response.status_code not in request.statuses:
                     raise _refusal(address, response, await response.aread())
                 async for piece in response.aiter_bytes():
                     yield piece
@@ -79,9 +79,12 @@ class NodeRequester:
             raise ConcordanceConnectionError(f"{address} cannot be reached: {_text_of(error)}.") from error
         except httpx.TransportError as error:
             raise AnswerLostError(f"The response of {address} was lost: {_text_of(error)}.") from error
-        if response.status_code >= httpx.codes.MULTIPLE_CHOICES:
+        if response.status_code not in request.statuses:
             raise _refusal(address, response, response.content)
-        return Answer(response.status_code, response.json() if response.content else None, response.headers)
+        try:
+            return Answer(response.status_code, json_of(response.status_code, response.content), response.headers)
+        except ValueError as error:
+            raise AnswerLostError(f"{address} responded with a body that is not JSON.") from error
 
 
 def _refusal(address: str, response: httpx.Response, body: bytes) -> ConcordanceError | ConcordanceConnectionError:

@@ -132,7 +132,8 @@ class GatewayClient(GatewayMethods):
         """Sends a message and returns its reply. Adds a `clientTurnId` to `run_turn`, so that it can be retried safely."""
         if type != "run_turn":
             return await self.send(type, fields)
-        return await self.send(type, {"clientTurnId": new_turn_id(), **fields}, is_repeatable=True)
+        given = fields.get("clientTurnId")
+        return await self.send(type, {**fields, "clientTurnId": new_turn_id() if given is None else given}, is_repeatable=True)
 
     def send(
         self,

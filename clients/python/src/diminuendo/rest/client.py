@@ -18,8 +18,10 @@ class RestClient(GatewayOperations):
     """A client of the gateway's REST API, with a method for each operation.
 
     The client repeats requests where that is safe, until `request_timeout` has passed: reads, requests with an `Idempotency-Key`
-    (every POST gets one), requests that could not be sent, and those that the gateway defers. All other requests whose response is
-    lost fail with ConnectionLostError.
+    (added wherever the operation supports one), requests that could not be sent, and those that the gateway defers. All other requests
+    whose response is lost fail with ConnectionLostError.
+
+    A method raises ValueError if a parameter of its path is None, empty, `.` or `..`, and RestError for a redirect.
     """
 
     def __init__(
@@ -41,7 +43,8 @@ class RestClient(GatewayOperations):
           doubles with each attempt; `math.inf` disables it. Silent event streams are then reopened as well, and so are those that
           receive nothing for that long after a change to their session.
         - retry: Delays between attempts.
-        - http: The httpx client to use, for example with proxies or certificates. The caller closes it.
+        - http: The httpx client to use, for example with proxies or certificates. The caller closes it. With `follow_redirects`, it
+          follows the redirects that keep the method, the endpoint and the query.
 
         Raises ValueError if `url` is invalid.
         """

@@ -23,6 +23,7 @@ CONNECT_TIMEOUT = 10.0
 READING_TIME = 1.0
 """Time to read data that has arrived after the reader was busy, before the stream is considered dead, in seconds."""
 LAST_EVENT_ID = "last-event-id"
+MEDIA_TYPE = "text/event-stream"
 
 
 class StreamOpener(Protocol):
@@ -62,7 +63,7 @@ class EventStream:
         self._method = request.method
         self._url = url
         self._query = dict(request.query)
-        self._headers = {**request.headers, "accept": "text/event-stream"}
+        self._headers = {**request.headers, "accept": MEDIA_TYPE}
         self._limits = limits
         self._probe_after = probe_after
         self._last_data = 0.0
@@ -103,7 +104,7 @@ class EventStream:
                         response = await self._connection.enter_async_context(
                             self._opener.open(self._method, self._url, self._query, headers, timeout)
                         )
-                    if response.is_error:
+                    if not (response.is_success and response.headers.get("content-type", "").startswith(MEDIA_TYPE)):
                         raise self._opener.refusal_of(response, await response.aread())
                     async for event in self._read(response):
                         yield event

@@ -6,7 +6,7 @@ import random
 import time
 import uuid
 from collections.abc import AsyncIterator, Mapping
-from contextlib import AbstractAsyncContextManager
+from contextlib import aclosing, asynccontextmanager
 from dataclasses import replace
 from typing import Any
 from weakref import WeakSet
@@ -14,10 +14,11 @@ from weakref import WeakSet
 import httpx
 
 from .._reconnect import Backoff, backoff
+from .._redirects import repeats
 from .._requester import Answer, Request, ServerSentEvent
 from .._token import LEAD, TokenSource, bearer_of, expiry_of, token_of
 from ..errors import ConnectionLostError, RequestTimeoutError
-from .errors import RestError, body_of, error_of, is_passing
+from .errors import RestError, body_of, error_of, is_foreign_page, is_passing, is_unprocessed
 from .event_stream import CONNECT_TIMEOUT, EventStream
 
 IDEMPOTENCY_KEY = "idempotency-key"
@@ -25,13 +26,11 @@ REPEATABLE = frozenset({"GET", "HEAD"})
 """Methods without side effects."""
 SLOWEST_UPLINK = 128 * 1024
 """Minimum upload speed assumed when waiting for a response, in bytes per second."""
-KEYED = frozenset({"POST"})
-"""Methods that support an `Idempotency-Key`, so that repeated requests take effect only once."""
 
 
 class RestRequester:
     """Sends requests, and repeats them where that is safe: those that could not be sent, those without side effects, those with an
-    `Idempotency-Key` (every POST gets one), and those that the gateway defers.
+    `Idempotency-Key` (added wherever the operation supports one), and those that the gateway defers.
     """
 
     def __init__(
@@ -48,7 +47,7 @@ class RestRequester:
 
     async def request(self, request: Request) -> Answer:
         given = {name: str(value) for name, value in request.headers.items()}
-        if request.method in KEYED:
+        if request.takes_key:
             given.setdefault(IDEMPOTENCY_KEY, str(uuid.uuid4()))
         is_repeatable = request.method in REPEATABLE or IDEMPOTENCY_KEY in given
         request = replace(request, headers=given)
@@ -81,7 +80,8 @@ class RestRequester:
                 delay = max(refusal.retry_after or 0.0, backoff(attempt, self._limits, random.random()))
                 # The first attempt may still be in progress. Its response is available afterwards.
                 is_handled = is_uncertain and refusal.code == "CONFLICT"
-                if not (is_passing(refusal) or is_handled) or time.monotonic() + delay >= deadline:
+                is_deferred = is_passing(refusal) and (request.method in REPEATABLE or is_unprocessed(refusal))
+                if not (is_deferred or is_handled) or time.monotonic() + delay >= deadline:
                     raise
             else:
                 self._expect_events(request, sent_at)
@@ -93,7 +93,7 @@ class RestRequester:
         headers = await self.authorized(request.headers)
         try:
             async with self.open(request.method, self._url_of(request), request.query, headers) as response:
-                if response.is_error:
+                if response.status_code not in request.statuses or is_foreign_page(response):
                     raise self.refusal_of(response, await response.aread())
                 async for piece in response.aiter_bytes():
                     yield piece
@@ -110,16 +110,19 @@ class RestRequester:
         for stream in list(self._streams):
             await stream.close()
 
-    def open(
+    @asynccontextmanager
+    async def open(
         self,
         method: str,
         url: str,
         query: Mapping[str, Any] | None,
         headers: Mapping[str, str],
         timeout: httpx.Timeout | None = None,
-    ) -> AbstractAsyncContextManager[httpx.Response]:
+    ) -> AsyncIterator[httpx.Response]:
         """Sends a request whose response is read in pieces."""
-        return self._http.stream(method, url, params=query, headers=headers, timeout=timeout or self._timeout)
+        request = self._http.build_request(method, url, params=query, headers=headers, timeout=timeout or self._timeout)
+        async with aclosing(await self._send(request, stream=True)) as response:
+            yield response
 
     async def authorized(self, headers: Mapping[str, Any] | None) -> dict[str, str]:
         """Returns the headers of a request, including the token if there is one."""
@@ -151,12 +154,25 @@ class RestRequester:
         arrival = request.size / SLOWEST_UPLINK
         files = None if request.files is None else [("file", (file.name, file.content, file.mime_type)) for file in request.files]
         timeout = httpx.Timeout(left, connect=min(left, CONNECT_TIMEOUT), read=min(left, time_limit + arrival))
-        response = await self._http.request(
+        built = self._http.build_request(
             request.method, self._url_of(request), params=request.query, headers=sent, content=content, files=files, timeout=timeout
         )
-        if response.is_error:
+        response = await self._send(built, stream=False)
+        if response.status_code not in request.statuses:
             raise self.refusal_of(response, response.content)
         return Answer(response.status_code, body_of(response), response.headers)
+
+    async def _send(self, request: httpx.Request, *, stream: bool) -> httpx.Response:
+        """Sends a request. If the httpx client follows redirects, follows only those that repeat the request."""
+        response = await self._http.send(request, stream=stream, follow_redirects=False)
+        for _ in range(self._http.max_redirects if self._http.follow_redirects else 0):
+            redirected = response.next_request
+            if redirected is None or not repeats(request, redirected, self._url):
+                break
+            await response.aclose()
+            # httpx has kept the credentials if the origin may receive them.
+            response = await self._http.send(redirected, stream=stream, auth=httpx.Auth(), follow_redirects=False)
+        return response
 
     def _url_of(self, request: Request) -> str:
         return f"{self._url}{request.target}"

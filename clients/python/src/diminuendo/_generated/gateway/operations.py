@@ -665,6 +665,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -778,6 +780,7 @@ class SessionsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -810,6 +813,7 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -842,6 +846,7 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -941,6 +946,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
             body=gathered(
                 {
                     "text": text,
@@ -984,6 +991,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: TurnReference = answer.body
@@ -1019,6 +1028,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
             body={
                 "content": content,
             },
@@ -1064,6 +1075,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
             body=gathered(
                 {
                     "requestId": request_id,
@@ -1111,6 +1124,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
             body={
                 "turnId": turn_id,
             },
@@ -1152,6 +1167,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
             body={
                 "path": path,
                 "iteration": iteration,
@@ -1329,6 +1346,8 @@ class SessionsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -1507,6 +1526,7 @@ class SessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -1891,6 +1911,8 @@ class FilesOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             files=files,
         )
         answer = await self._requester.request(request)
@@ -1954,6 +1976,7 @@ class FilesOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -1986,6 +2009,7 @@ class FilesOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2020,6 +2044,7 @@ class FilesOperations:
                     "if-range": if_range,
                 },
             ),
+            statuses=[200, 206],
         )
         return self._requester.read(request)
 
@@ -2092,6 +2117,7 @@ class FileLinksOperations:
                     "if-range": if_range,
                 },
             ),
+            statuses=[200, 206],
         )
         return self._requester.read(request)
 
@@ -2190,6 +2216,8 @@ class UploadsOperations:
                     "upload-metadata": upload_metadata,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: ResumableUpload = answer.body
@@ -2258,6 +2286,7 @@ class UploadsOperations:
                     "tus-resumable": tus_resumable,
                 },
             ),
+            statuses=[204],
             data=data,
             media_type="application/offset+octet-stream",
         )
@@ -2289,6 +2318,7 @@ class UploadsOperations:
                     "tus-resumable": tus_resumable,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -2537,6 +2567,7 @@ class MeOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[200, 201],
             body=gathered(
                 {
                     "name": name,
@@ -2580,6 +2611,7 @@ class MeOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -2685,6 +2717,7 @@ class NotificationsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "channel": channel,
             },
@@ -2779,6 +2812,7 @@ class InboxOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: InboxEntry = answer.body
@@ -2812,6 +2846,7 @@ class InboxOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: InboxEntry = answer.body
@@ -2841,6 +2876,7 @@ class InboxOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: InboxChange = answer.body
@@ -2985,6 +3021,8 @@ class ProjectsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "name": name,
@@ -3102,6 +3140,7 @@ class ProjectsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -3200,6 +3239,8 @@ class RoomsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "id": id,
@@ -3334,6 +3375,7 @@ class RoomsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -3378,6 +3420,7 @@ class RoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -3592,6 +3635,7 @@ class RoomsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {
                     "event": event,
@@ -3684,6 +3728,7 @@ class ApiKeysOperations:
         request = Request(
             "POST",
             "/api/v1/api-keys",
+            statuses=[201],
             body=gathered(
                 {
                     "name": name,
@@ -3797,6 +3842,7 @@ class ApiKeysOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -3939,6 +3985,7 @@ class RolesOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[200, 201],
             body=gathered(
                 {
                     "permissions": permissions,
@@ -3980,6 +4027,7 @@ class RolesOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -4094,6 +4142,7 @@ class JobsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: Job = answer.body
@@ -4128,6 +4177,7 @@ class JobsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: Job = answer.body
@@ -4159,6 +4209,7 @@ class JobsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "type": type,
             },
@@ -4257,6 +4308,8 @@ class SkillsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             files=files,
         )
         answer = await self._requester.request(request)
@@ -4346,6 +4399,7 @@ class SkillsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -4398,6 +4452,7 @@ class SkillsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -4440,6 +4495,7 @@ class SkillsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -4483,6 +4539,7 @@ class SkillsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -4761,6 +4818,7 @@ class SignInProvidersOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[200, 201],
             body=gathered(
                 {
                     "issuer": issuer,
@@ -4805,6 +4863,7 @@ class SignInProvidersOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -4911,6 +4970,7 @@ class CredentialsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[200, 201],
             body={
                 "value": value,
             },
@@ -4945,6 +5005,7 @@ class CredentialsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -4985,6 +5046,7 @@ class CredentialsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -5062,6 +5124,7 @@ class InvitationsOperations:
         request = Request(
             "POST",
             "/api/v1/invitations",
+            statuses=[201],
             body=gathered(
                 {
                     "role": role,
@@ -5091,6 +5154,7 @@ class InvitationsOperations:
             path_parameters={
                 "invitationId": invitation_id,
             },
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -5294,6 +5358,7 @@ class IntegrationsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -5365,6 +5430,7 @@ class WebhooksOperations:
         request = Request(
             "POST",
             "/api/v1/webhooks",
+            statuses=[201],
             body=gathered(
                 {
                     "url": url,
@@ -5476,6 +5542,7 @@ class WebhooksOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -5507,6 +5574,7 @@ class WebhooksOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: WebhookDelivery = answer.body
@@ -5625,6 +5693,7 @@ class WebhooksOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: WebhookDelivery = answer.body
@@ -5717,6 +5786,8 @@ class TenantsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "id": id,
@@ -5841,6 +5912,7 @@ class TenantsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -5873,6 +5945,7 @@ class TenantsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -5906,6 +5979,7 @@ class TenantsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -5942,6 +6016,8 @@ class TenantsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
             body={
                 "name": name,
             },
@@ -6131,6 +6207,8 @@ class GatewaysOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: GatewayStatus = answer.body
@@ -6518,6 +6596,8 @@ class BillingOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "amount": amount,
@@ -6684,6 +6764,8 @@ class AutomationsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "name": name,
@@ -6858,6 +6940,7 @@ class AutomationsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
         )
         await self._requester.request(request)
 
@@ -6889,6 +6972,8 @@ class AutomationsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[202],
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: RecordedRun = answer.body
@@ -6922,6 +7007,7 @@ class AutomationsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: Automation = answer.body
@@ -6955,6 +7041,7 @@ class AutomationsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: Automation = answer.body
@@ -7122,6 +7209,7 @@ class AutomationRunsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: RecordedRun = answer.body
@@ -7167,6 +7255,7 @@ class AutomationRunStepsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {
                     "approved": approved,
@@ -7261,6 +7350,8 @@ class ExportsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "what": what,
@@ -7436,6 +7527,8 @@ class ImportsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "fileId": file_id,
@@ -7741,6 +7834,8 @@ class GithubOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "title": title,
@@ -7876,6 +7971,8 @@ class GithubOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body={
                 "body": body,
             },
@@ -7988,6 +8085,8 @@ class GithubOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "title": title,
@@ -8066,6 +8165,8 @@ class CheckoutsOperations:
                     "idempotency-key": idempotency_key,
                 },
             ),
+            statuses=[201],
+            takes_key=True,
             body=gathered(
                 {
                     "title": title,
