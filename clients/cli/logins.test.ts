@@ -3,8 +3,11 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { type Login, LoginFile } from "./logins.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ScriptedHttpGateway } from "../testing/scripted-http-gateway.ts";
+import type { CommandLine } from "./command-line.ts";
+import { logout } from "./commands/login.ts";
+import { type Login, LoginFile, renew } from "./logins.ts";
 
 const OLD: Login = { tenantId: "main", refreshToken: "first", accessToken: "old", expiresAt: 0 };
 
@@ -29,4 +32,28 @@ test("of two processes that renew a login at once, the one that gets the next re
   expect(await file.accessToken(url)).toBe("new");
   expect(file.get(url)).toMatchObject({ refreshToken: "second", accessToken: "of the other" });
   expect([await file.accessToken(url), requests]).toEqual(["of the other", 2]);
+});
+
+test("a refresh token is not sent on to another origin", async () => {
+  const [gateway, other] = [await ScriptedHttpGateway.start(), await ScriptedHttpGateway.start()];
+  const failed = expect(renew(gateway.url, OLD)).rejects.toThrow(`a redirect to ${other.url}/auth/access-token`);
+  (await gateway.next()).answer(307, undefined, { location: `${other.url}/auth/access-token` });
+  await failed;
+  expect(other.unread).toEqual([]);
+});
+
+test("logout keeps the login unless the gateway has ended its session", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "logins-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  vi.stubEnv("XDG_CONFIG_HOME", folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const gateway = await ScriptedHttpGateway.start();
+  const file = new LoginFile(process.env);
+  file.set(gateway.url, OLD);
+  for (const status of [502, 302, 200]) {
+    const failed = expect(logout({ gateway } as unknown as CommandLine)).rejects.toThrow();
+    (await gateway.next()).answer(status, undefined);
+    await failed;
+  }
+  expect(file.get(gateway.url)).toEqual(OLD);
 });

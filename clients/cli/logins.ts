@@ -2,6 +2,8 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { readError } from "../typescript/src/rest/http-response.ts";
+import { fetchEndpoint } from "../typescript/src/rest/redirects.ts";
 import type { TokenSource } from "../typescript/src/shared/token.ts";
 
 /** A login at a gateway with accounts of its own. */
@@ -91,21 +93,21 @@ export async function renew(url: string, { tenantId, refreshToken }: Pick<Login,
   return { tenantId, accessToken, refreshToken: next, expiresAt: Date.now() + expiresIn * 1000 };
 }
 
-/** Sends a request to an endpoint of the gateway's accounts. */
+/** Sends a request to an endpoint of the gateway's accounts. @throws UnexpectedAnswerError */
 export async function post(url: string, path: string, body: object): Promise<{ status: number; body: Record<string, unknown> }> {
-  const send = () =>
-    fetch(new URL(`auth/${path}`, originOf(url)), {
-      method: "POST",
-      headers: { "content-type": "application/json", "user-agent": `diminuendo (${process.platform})` },
-      body: JSON.stringify(body),
-    });
+  const base = originOf(url);
+  const headers = { "content-type": "application/json", "user-agent": `diminuendo (${process.platform})` };
+  const init = { method: "POST", headers, body: JSON.stringify(body) };
+  const send = () => fetchEndpoint(fetch, { base, url: new URL(`auth/${path}`, base).href, init, hasCredentials: true });
   let response = await send();
   for (let tries = 1; response.status === 503 && tries < TRIES; tries += 1) {
     await response.body?.cancel();
     await delay((Number(response.headers.get("retry-after")) || 1) * 1000);
     response = await send();
   }
-  return { status: response.status, body: (await response.json().catch(() => ({}))) as Record<string, unknown> };
+  const answer = (await response.json().catch(() => null)) as Record<string, unknown> | null;
+  if (answer === null && response.ok) throw await readError(response);
+  return { status: response.status, body: answer ?? {} };
 }
 
 /** Returns the address of a gateway with a trailing slash, whatever protocol it was given with. */

@@ -81,7 +81,7 @@ test("bytes are the response, nothing is null, and a status of an error that ans
   const json = { "application/json": { $ref: "#/$defs/Bell" } };
   const code = emit({ responses: [answer(200, json), answer(503, json)] });
   expect(code).toContain("Promise<Answer<Bell>>");
-  expect(code).toContain('"expected":[503]');
+  expect(code).toContain('"statuses":[200,503]');
 });
 
 test("every stream of events has its route", () => {

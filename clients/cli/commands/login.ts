@@ -7,6 +7,8 @@ import { print } from "../output.ts";
 
 const CLIENT_ID = "diminuendo-cli";
 const GRANT_TYPE = "urn:ietf:params:oauth:grant-type:device_code";
+/** Statuses after which a session is over: it was ended now or before, or the gateway no longer has accounts. */
+const LOGGED_OUT: readonly number[] = [200, 401, 403, 404];
 
 interface DeviceCode {
   readonly device_code: string;
@@ -37,7 +39,10 @@ export async function logout(line: CommandLine): Promise<ExitCode> {
   const { url } = line.gateway;
   const file = new LoginFile(process.env);
   const login = file.get(url);
-  if (login !== undefined) await post(url, "sessions/end", { refreshToken: login.refreshToken });
+  if (login !== undefined) {
+    const { status } = await post(url, "sessions/end", { refreshToken: login.refreshToken });
+    if (!LOGGED_OUT.includes(status)) throw new Error(`The gateway answered with status ${status}. You are still logged in. Try again.`);
+  }
   file.set(url, null);
   print("You are logged out.");
   return EXIT.done;

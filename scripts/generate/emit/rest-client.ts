@@ -113,7 +113,8 @@ function methodDoc({ doc, permission, method: verb, path }: OperationModel): str
 function routeOf(operation: OperationModel): object {
   const query = operation.parameters.filter((parameter) => parameter.in === "query").map(({ wireName }) => wireName);
   const headers = operation.parameters.filter((parameter) => parameter.in === "header").map(({ name, wireName }) => [name, wireName]);
-  const expected = operation.responses.map(({ status }) => status).filter((status) => status >= 400);
+  // A method returns the resource, and status 304 has none.
+  const statuses = operation.responses.map(({ status }) => status).filter((status) => status !== 304);
   return {
     method: operation.method,
     path: operation.path,
@@ -122,7 +123,7 @@ function routeOf(operation: OperationModel): object {
     ...(operation.takesBytes ? { takesBytes: operation.takesBytes } : {}),
     ...(query.length === 0 ? {} : { query }),
     ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers) }),
-    ...(expected.length === 0 ? {} : { expected }),
+    ...(statuses.join() === "200" ? {} : { statuses }),
   };
 }
 

@@ -341,6 +341,15 @@ test("the name that a caller chose for a turn is kept", async () => {
   expect((await connection.next("run_turn"))["clientTurnId"]).toBe("mine");
 });
 
+test("a turn whose clientTurnId is undefined gets one, because it may be sent again", async () => {
+  const gateway = await ScriptedGateway.start();
+  const client = testClient(gateway.url);
+  void client.connect();
+  const connection = await gateway.open();
+  void client.runTurn({ sessionId: SESSION_ID, text: "hello", clientTurnId: undefined as never }).catch(() => undefined);
+  expect((await connection.next("run_turn"))["clientTurnId"]).toMatch(/^[0-9a-f]{32}$/);
+});
+
 test("a message that is not answered in time fails, and its late answer disturbs nobody", async () => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url, { requestTimeoutMs: 40 });

@@ -133,7 +133,8 @@ export class DiminuendoClient extends GatewayMethods {
   /** Sends a message and resolves with its reply. Adds a `clientTurnId` to `run_turn`, so that it can be retried safely. */
   override request<Type extends MessageType>(type: Type, fields: Fields<Type>): Promise<ReplyTo<Type>> {
     if (type !== "run_turn") return this.#call(type, fields);
-    return this.#call(type, { clientTurnId: randomId(), ...fields }, { repeatable: true });
+    const { clientTurnId } = fields as Fields<"run_turn">;
+    return this.#call(type, { ...fields, clientTurnId: clientTurnId ?? randomId() }, { repeatable: true });
   }
 
   #call<Type extends MessageType>(type: Type, fields: Fields<Type>, options?: CallOptions<ReplyTo<Type>>): Promise<ReplyTo<Type>> {

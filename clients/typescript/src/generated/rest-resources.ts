@@ -1893,7 +1893,7 @@ export class SessionsRest {
    * Requires `session:create`. `POST /api/v1/sessions`.
    */
   create(input: SessionsCreateParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -1920,7 +1920,7 @@ export class SessionsRest {
    * Requires `session:delete`. `DELETE /api/v1/sessions/{sessionId}`.
    */
   delete(input: SessionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -1959,7 +1959,7 @@ export class SessionsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/turns`.
    */
   runTurn(input: SessionsRunTurnParams, options?: RequestOptions): Promise<Answer<TurnReceipt>> {
-    return this.#rest.request<TurnReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/turns","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<TurnReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/turns","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -1968,7 +1968,7 @@ export class SessionsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/stop`.
    */
   stop(input: SessionsStopParams, options?: RequestOptions): Promise<Answer<TurnReference>> {
-    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/stop","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/stop","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -1977,7 +1977,7 @@ export class SessionsRest {
    * Requires `session:steer`. `POST /api/v1/sessions/{sessionId}/steer`.
    */
   steer(input: SessionsSteerParams, options?: RequestOptions): Promise<Answer<TurnReference>> {
-    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/steer","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/steer","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -1987,7 +1987,7 @@ export class SessionsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/answers`.
    */
   answer(input: SessionsAnswerParams, options?: RequestOptions): Promise<Answer<AnswerReceipt>> {
-    return this.#rest.request<AnswerReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/answers","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<AnswerReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/answers","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -1998,7 +1998,7 @@ export class SessionsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/rewind`.
    */
   rewind(input: SessionsRewindParams, options?: RequestOptions): Promise<Answer<TurnReference>> {
-    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -2008,7 +2008,7 @@ export class SessionsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/files/restore`.
    */
   restoreFile(input: SessionsRestoreFileParams, options?: RequestOptions): Promise<Answer<FileVersion>> {
-    return this.#rest.request<FileVersion>({"method":"POST","path":"/api/v1/sessions/{sessionId}/files/restore","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<FileVersion>({"method":"POST","path":"/api/v1/sessions/{sessionId}/files/restore","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -2044,7 +2044,7 @@ export class SessionsRest {
    * Requires `session:create`. `POST /api/v1/sessions/{sessionId}/fork`.
    */
   fork(input: SessionsForkParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions/{sessionId}/fork","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions/{sessionId}/fork","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 }
 
@@ -2102,7 +2102,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   withdraw(input: SessionQueueWithdrawParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none"}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -2221,7 +2221,7 @@ export class FilesRest {
    * Requires `file:write`. `POST /api/v1/files`.
    */
   create(input: FilesCreateParams, options?: RequestOptions): Promise<Answer<Upload>> {
-    return this.#rest.request<Upload>({"method":"POST","path":"/api/v1/files","body":"json","takesFiles":true,"query":["keep"],"headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Upload>({"method":"POST","path":"/api/v1/files","body":"json","takesFiles":true,"query":["keep"],"headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -2241,7 +2241,7 @@ export class FilesRest {
    * Requires `file:write`. `DELETE /api/v1/files/{fileId}`.
    */
   delete(input: FilesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -2260,7 +2260,7 @@ export class FilesRest {
    * Requires `file:read`. `GET /api/v1/files/{fileId}/content`.
    */
   content(input: FilesContentParams, options?: RequestOptions): Promise<Answer<Response>> {
-    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/files/{fileId}/content","body":"bytes","headers":{"range":"range","ifRange":"if-range"}}, input, options);
+    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/files/{fileId}/content","body":"bytes","headers":{"range":"range","ifRange":"if-range"},"statuses":[200,206]}, input, options);
   }
 
   /**
@@ -2288,7 +2288,7 @@ export class FileLinksRest {
    * `GET /api/v1/links/{token}`.
    */
   content(input: FileLinksContentParams, options?: RequestOptions): Promise<Answer<Response>> {
-    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/links/{token}","body":"bytes","headers":{"range":"range","ifRange":"if-range"}}, input, options);
+    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/links/{token}","body":"bytes","headers":{"range":"range","ifRange":"if-range"},"statuses":[200,206]}, input, options);
   }
 }
 
@@ -2315,7 +2315,7 @@ export class UploadsRest {
    * Requires `file:write`. `POST /api/v1/uploads`.
    */
   create(input: UploadsCreateParams, options?: RequestOptions): Promise<Answer<ResumableUpload>> {
-    return this.#rest.request<ResumableUpload>({"method":"POST","path":"/api/v1/uploads","body":"json","headers":{"idempotencyKey":"idempotency-key","tusResumable":"tus-resumable","uploadLength":"upload-length","uploadMetadata":"upload-metadata"}}, input, options);
+    return this.#rest.request<ResumableUpload>({"method":"POST","path":"/api/v1/uploads","body":"json","headers":{"idempotencyKey":"idempotency-key","tusResumable":"tus-resumable","uploadLength":"upload-length","uploadMetadata":"upload-metadata"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -2334,7 +2334,7 @@ export class UploadsRest {
    * Requires `file:write`. `PATCH /api/v1/uploads/{uploadId}`.
    */
   append(input: UploadsAppendParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"PATCH","path":"/api/v1/uploads/{uploadId}","body":"none","takesBytes":"application/offset+octet-stream","headers":{"tusResumable":"tus-resumable","uploadOffset":"upload-offset"}}, input, options);
+    return this.#rest.request<null>({"method":"PATCH","path":"/api/v1/uploads/{uploadId}","body":"none","takesBytes":"application/offset+octet-stream","headers":{"tusResumable":"tus-resumable","uploadOffset":"upload-offset"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -2343,7 +2343,7 @@ export class UploadsRest {
    * Requires `file:write`. `DELETE /api/v1/uploads/{uploadId}`.
    */
   delete(input: UploadsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable"},"statuses":[204]}, input, options);
   }
 }
 
@@ -2435,7 +2435,7 @@ export class MeRest {
    * Requires `config:write`. `PUT /api/v1/me/devices/{deviceId}`.
    */
   writeDevice(input: MeWriteDeviceParams, options?: RequestOptions): Promise<Answer<Device>> {
-    return this.#rest.request<Device>({"method":"PUT","path":"/api/v1/me/devices/{deviceId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Device>({"method":"PUT","path":"/api/v1/me/devices/{deviceId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -2444,7 +2444,7 @@ export class MeRest {
    * Requires `config:write`. `DELETE /api/v1/me/devices/{deviceId}`.
    */
   deleteDevice(input: MeDeleteDeviceParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -2587,7 +2587,7 @@ export class ProjectsRest {
    * Requires `project:write`. `POST /api/v1/projects`.
    */
   create(input: ProjectsCreateParams, options?: RequestOptions): Promise<Answer<Project>> {
-    return this.#rest.request<Project>({"method":"POST","path":"/api/v1/projects","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Project>({"method":"POST","path":"/api/v1/projects","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -2614,7 +2614,7 @@ export class ProjectsRest {
    * Requires `project:manage`. `DELETE /api/v1/projects/{projectId}`.
    */
   delete(input: ProjectsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -2641,7 +2641,7 @@ export class RoomsRest {
    * Requires `room:create`. `POST /api/v1/rooms`.
    */
   create(input: RoomsCreateParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"POST","path":"/api/v1/rooms","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Room>({"method":"POST","path":"/api/v1/rooms","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -2669,7 +2669,7 @@ export class RoomsRest {
    * Requires `room:create`. `DELETE /api/v1/rooms/{roomId}`.
    */
   delete(input: RoomsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -2690,7 +2690,7 @@ export class RoomsRest {
    * Requires `room:read`. `DELETE /api/v1/rooms/{roomId}/members/{userId}`.
    */
   uninvite(input: RoomsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none"}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","statuses":[204]}, input, options);
   }
 
   /**
@@ -2752,7 +2752,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `POST /api/v1/api-keys`.
    */
   create(input: ApiKeysCreateParams, options?: RequestOptions): Promise<Answer<ApiKeyWithSecret>> {
-    return this.#rest.request<ApiKeyWithSecret>({"method":"POST","path":"/api/v1/api-keys","body":"json"}, input, options);
+    return this.#rest.request<ApiKeyWithSecret>({"method":"POST","path":"/api/v1/api-keys","body":"json","statuses":[201]}, input, options);
   }
 
   /**
@@ -2779,7 +2779,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `DELETE /api/v1/api-keys/{apiKeyId}`.
    */
   delete(input: ApiKeysDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -2826,7 +2826,7 @@ export class RolesRest {
    * Requires `member:write`. `PUT /api/v1/roles/{name}`.
    */
   write(input: RolesWriteParams, options?: RequestOptions): Promise<Answer<RoleDefinition>> {
-    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -2835,7 +2835,7 @@ export class RolesRest {
    * Requires `member:write`. `DELETE /api/v1/roles/{name}`.
    */
   delete(input: RolesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -2918,7 +2918,7 @@ export class SkillsRest {
    * Requires `skill:write`. `POST /api/v1/skills`.
    */
   create(input: SkillsCreateParams, options?: RequestOptions): Promise<Answer<Skill>> {
-    return this.#rest.request<Skill>({"method":"POST","path":"/api/v1/skills","body":"json","takesFiles":true,"headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Skill>({"method":"POST","path":"/api/v1/skills","body":"json","takesFiles":true,"headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -2946,7 +2946,7 @@ export class SkillsRest {
    * Requires `skill:manage`. `DELETE /api/v1/skills/{skillId}`.
    */
   delete(input: SkillsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3049,7 +3049,7 @@ export class SignInProvidersRest {
    * Requires `tenant:admin`. `PUT /api/v1/sign-in-providers/{name}`.
    */
   write(input: SignInProvidersWriteParams, options?: RequestOptions): Promise<Answer<SignInProvider>> {
-    return this.#rest.request<SignInProvider>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<SignInProvider>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -3058,7 +3058,7 @@ export class SignInProvidersRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}`.
    */
   delete(input: SignInProvidersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3093,7 +3093,7 @@ export class CredentialsRest {
    * Requires `credential:manage`. `PUT /api/v1/credentials/{name}`.
    */
   write(input: CredentialsWriteParams, options?: RequestOptions): Promise<Answer<Credential>> {
-    return this.#rest.request<Credential>({"method":"PUT","path":"/api/v1/credentials/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Credential>({"method":"PUT","path":"/api/v1/credentials/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -3112,7 +3112,7 @@ export class CredentialsRest {
    * Requires `credential:manage`. `DELETE /api/v1/credentials/{name}`.
    */
   delete(input: CredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3139,7 +3139,7 @@ export class InvitationsRest {
    * Requires `member:write`. `POST /api/v1/invitations`.
    */
   create(input: InvitationsCreateParams, options?: RequestOptions): Promise<Answer<InvitationWithToken>> {
-    return this.#rest.request<InvitationWithToken>({"method":"POST","path":"/api/v1/invitations","body":"json"}, input, options);
+    return this.#rest.request<InvitationWithToken>({"method":"POST","path":"/api/v1/invitations","body":"json","statuses":[201]}, input, options);
   }
 
   /**
@@ -3148,7 +3148,7 @@ export class InvitationsRest {
    * Requires `member:write`. `DELETE /api/v1/invitations/{invitationId}`.
    */
   delete(input: InvitationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none"}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","statuses":[204]}, input, options);
   }
 
   /**
@@ -3203,7 +3203,7 @@ export class IntegrationsRest {
    * Requires `integration:manage`. `DELETE /api/v1/integrations/{integration}`.
    */
   delete(input: IntegrationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3230,7 +3230,7 @@ export class WebhooksRest {
    * Requires `integration:manage`. `POST /api/v1/webhooks`.
    */
   create(input: WebhooksCreateParams, options?: RequestOptions): Promise<Answer<WebhookWithSecret>> {
-    return this.#rest.request<WebhookWithSecret>({"method":"POST","path":"/api/v1/webhooks","body":"json"}, input, options);
+    return this.#rest.request<WebhookWithSecret>({"method":"POST","path":"/api/v1/webhooks","body":"json","statuses":[201]}, input, options);
   }
 
   /**
@@ -3257,7 +3257,7 @@ export class WebhooksRest {
    * Requires `integration:manage`. `DELETE /api/v1/webhooks/{webhookId}`.
    */
   delete(input: WebhooksDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3321,7 +3321,7 @@ export class TenantsRest {
    * `POST /api/v1/tenants`.
    */
   create(input: TenantsCreateParams, options?: RequestOptions): Promise<Answer<Tenant>> {
-    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3389,7 +3389,7 @@ export class TenantsRest {
    * `POST /api/v1/tenants/{tenantId}/purge`.
    */
   purge(input: TenantsPurgeParams, options?: RequestOptions): Promise<Answer<Tenant>> {
-    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants/{tenantId}/purge","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Tenant>({"method":"POST","path":"/api/v1/tenants/{tenantId}/purge","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -3471,7 +3471,7 @@ export class GatewaysRest {
    * `POST /api/v1/gateways/{gatewayId}/drain`.
    */
   drain(input: GatewaysDrainParams, options?: RequestOptions): Promise<Answer<GatewayStatus>> {
-    return this.#rest.request<GatewayStatus>({"method":"POST","path":"/api/v1/gateways/{gatewayId}/drain","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<GatewayStatus>({"method":"POST","path":"/api/v1/gateways/{gatewayId}/drain","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -3553,7 +3553,7 @@ export class BillingRest {
    * Requires `billing:write`. `POST /api/v1/billing/grants`.
    */
   grant(input: BillingGrantParams, options?: RequestOptions): Promise<Answer<CreditGrant>> {
-    return this.#rest.request<CreditGrant>({"method":"POST","path":"/api/v1/billing/grants","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<CreditGrant>({"method":"POST","path":"/api/v1/billing/grants","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3598,7 +3598,7 @@ export class AutomationsRest {
    * Requires `automation:write`. `POST /api/v1/automations`.
    */
   create(input: AutomationsCreateParams, options?: RequestOptions): Promise<Answer<Automation>> {
-    return this.#rest.request<Automation>({"method":"POST","path":"/api/v1/automations","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Automation>({"method":"POST","path":"/api/v1/automations","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3634,7 +3634,7 @@ export class AutomationsRest {
    * Requires `automation:write`. `DELETE /api/v1/automations/{automationId}`.
    */
   delete(input: AutomationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3643,7 +3643,7 @@ export class AutomationsRest {
    * Requires `automation:write`. `POST /api/v1/automations/{automationId}/run`.
    */
   run(input: AutomationsRunParams, options?: RequestOptions): Promise<Answer<RecordedRun>> {
-    return this.#rest.request<RecordedRun>({"method":"POST","path":"/api/v1/automations/{automationId}/run","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<RecordedRun>({"method":"POST","path":"/api/v1/automations/{automationId}/run","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -3761,7 +3761,7 @@ export class ExportsRest {
    * Requires `session:read`. `POST /api/v1/exports`.
    */
   create(input: ExportsCreateParams, options?: RequestOptions): Promise<Answer<Export>> {
-    return this.#rest.request<Export>({"method":"POST","path":"/api/v1/exports","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Export>({"method":"POST","path":"/api/v1/exports","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3808,7 +3808,7 @@ export class ImportsRest {
    * Requires `session:create`. `POST /api/v1/imports`.
    */
   create(input: ImportsCreateParams, options?: RequestOptions): Promise<Answer<Import>> {
-    return this.#rest.request<Import>({"method":"POST","path":"/api/v1/imports","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Import>({"method":"POST","path":"/api/v1/imports","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3870,7 +3870,7 @@ export class GithubRest {
    * Requires `session:write`. `POST /api/v1/github/repositories/{owner}/{repository}/issues`.
    */
   createIssue(input: GithubCreateIssueParams, options?: RequestOptions): Promise<Answer<GithubIssue>> {
-    return this.#rest.request<GithubIssue>({"method":"POST","path":"/api/v1/github/repositories/{owner}/{repository}/issues","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<GithubIssue>({"method":"POST","path":"/api/v1/github/repositories/{owner}/{repository}/issues","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3897,7 +3897,7 @@ export class GithubRest {
    * Requires `session:write`. `POST /api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments`.
    */
   comment(input: GithubCommentParams, options?: RequestOptions): Promise<Answer<GithubComment>> {
-    return this.#rest.request<GithubComment>({"method":"POST","path":"/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<GithubComment>({"method":"POST","path":"/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3915,7 +3915,7 @@ export class GithubRest {
    * Requires `session:write`. `POST /api/v1/github/repositories/{owner}/{repository}/pull-requests`.
    */
   createPullRequest(input: GithubCreatePullRequestParams, options?: RequestOptions): Promise<Answer<GithubPullRequest>> {
-    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/github/repositories/{owner}/{repository}/pull-requests","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/github/repositories/{owner}/{repository}/pull-requests","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 }
 
@@ -3943,7 +3943,7 @@ export class CheckoutsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request`.
    */
   createPullRequest(input: CheckoutsCreatePullRequestParams, options?: RequestOptions): Promise<Answer<GithubPullRequest>> {
-    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 }
 
@@ -3970,7 +3970,7 @@ export class OperationsRest {
    * `GET /ready`.
    */
   ready(input: OperationsReadyParams = {}, options?: RequestOptions): Promise<Answer<Readiness>> {
-    return this.#rest.request<Readiness>({"method":"GET","path":"/ready","body":"json","expected":[503]}, input, options);
+    return this.#rest.request<Readiness>({"method":"GET","path":"/ready","body":"json","statuses":[200,503]}, input, options);
   }
 
   /**

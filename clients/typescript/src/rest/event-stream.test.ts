@@ -174,7 +174,7 @@ test("a stream that brings nothing after its session was changed is opened again
   expect(await begun).toEqual(["state_snapshot", 1]);
   const heard = take(stream, 2);
   const stopped = rest.sessions.stop({ sessionId: SESSION_ID });
-  (await gateway.next()).answer(200, { turnId: "t" });
+  (await gateway.next()).answer(202, { turnId: "t" });
   await stopped;
   const second = await begin(gateway, 1, { lastSeq: 2 });
   expect(second.headers["last-event-id"]).toBe("1");

@@ -19,15 +19,15 @@ export function httpUrl(address: string): string {
   return `${url.origin}${url.pathname.replace(/\/+$/, "")}`;
 }
 
-/** Builds a request from an endpoint's parameters. Undefined ones are omitted. */
+/** Builds a request from an endpoint's parameters. Those that are undefined or null are omitted. */
 export function httpRequest(base: string, route: Route, input: object): HttpRequest {
   const { method, path, query = [], headers = {}, takesFiles, takesBytes } = route;
   const { body, ...parameters } = input as { readonly body?: unknown } & Readonly<Record<string, unknown>>;
   const pathname = path.replace(/\{(\w+)\}/g, (_, name: string) => segment(name, parameters[name]));
   const search = new URLSearchParams();
-  for (const name of query) if (parameters[name] !== undefined) search.set(name, String(parameters[name]));
+  for (const name of query) if (isGiven(parameters[name])) search.set(name, String(parameters[name]));
   const sent: Record<string, string> = {};
-  for (const [name, wireName] of Object.entries(headers)) if (parameters[name] !== undefined) sent[wireName] = String(parameters[name]);
+  for (const [name, wireName] of Object.entries(headers)) if (isGiven(parameters[name])) sent[wireName] = String(parameters[name]);
   const url = `${base}${pathname}${search.size === 0 ? "" : `?${search}`}`;
   if (body === undefined) return { url, method, headers: sent };
   // The platform sets the content type of a form, which contains the boundary of its parts.
@@ -43,6 +43,10 @@ export function sizeOf({ body }: Pick<HttpRequest, "body">): number {
   let size = 0;
   for (const value of body.values()) size += typeof value === "string" ? value.length : value.size;
   return size;
+}
+
+function isGiven(value: unknown): boolean {
+  return value !== undefined && value !== null;
 }
 
 function formOf(files: RestFiles): FormData {

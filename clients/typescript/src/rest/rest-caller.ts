@@ -36,8 +36,8 @@ export interface Route {
   readonly query?: readonly string[];
   /** Header names by parameter. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** Error statuses whose response has the same body as a success. */
-  readonly expected?: readonly number[];
+  /** Statuses of the responses that have this body; only 200 by default. */
+  readonly statuses?: readonly number[];
 }
 
 /** Sends requests. */

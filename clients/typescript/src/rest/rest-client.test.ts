@@ -16,6 +16,7 @@ interface Operation {
   path: string;
   parameters: { name: string; in: string; wireName: string; schema: object }[];
   body: object | null;
+  responses: { status: number }[];
 }
 
 const { protocols } = JSON.parse(readFileSync(new URL("../../../../generated/protocol.json", import.meta.url), "utf8")) as {
@@ -41,7 +42,8 @@ test.each(operations)(
     const owner = resources[resource.charAt(0).toLowerCase() + resource.slice(1)];
     const answer = Promise.resolve(call?.call(owner, { ...input, ...body }));
     const request = await gateway.next();
-    request.answer(operation.method === "DELETE" ? 204 : 200, operation.method === "DELETE" ? undefined : { items: [], nextCursor: null });
+    const status = operation.responses[0]?.status ?? 0;
+    request.answer(status, status === 204 ? undefined : { items: [], nextCursor: null });
     await answer;
     const url = new URL(request.url, gateway.url);
     expect(request.method).toBe(operation.method);
@@ -310,4 +312,32 @@ test("what must not be made twice is not, however long its answer takes", async 
   expect(gateway.unread).toEqual([]);
   request.answer(200, { id: SESSION });
   await update;
+});
+
+test.each([undefined, null])("parameters that are %s count as absent, so the client makes the key", async (absent) => {
+  const { gateway, rest } = await given();
+  const created = rest.sessions.create({ idempotencyKey: absent as never, body: { agentType: "echo" } });
+  const first = await gateway.next();
+  first.drop();
+  const second = await gateway.next();
+  second.answer(201, {});
+  await created;
+  expect(first.headers["idempotency-key"]).toMatch(/^[0-9a-f]{32}$/);
+  expect(second.headers["idempotency-key"]).toBe(first.headers["idempotency-key"]);
+  const page = Promise.resolve(rest.sessions.list({ cursor: absent as never }));
+  const request = await gateway.next();
+  request.answer(200, { items: [], nextCursor: null });
+  await page;
+  expect(request.url).toBe("/api/v1/sessions");
+});
+
+test("a time limit of Infinity never expires, and one that is not a positive number is rejected", async () => {
+  const { gateway, rest } = await given({ requestTimeoutMs: Number.POSITIVE_INFINITY });
+  const deleted = rest.sessions.delete({ sessionId: SESSION });
+  const request = await gateway.next();
+  // A timer that overflows fires before this one.
+  await new Promise((resolve) => setTimeout(resolve, 5));
+  request.answer(204, undefined);
+  expect((await deleted).status).toBe(204);
+  for (const requestTimeoutMs of [0, Number.NaN]) expect(() => new RestClient({ url: gateway.url, requestTimeoutMs })).toThrow(TypeError);
 });

@@ -1,12 +1,15 @@
 import { ConnectionLostError, RequestTimeoutError } from "../shared/errors.ts";
 import { randomId } from "../shared/random-id.ts";
-import { type Backoff, backoff } from "../shared/reconnect.ts";
+import { type Backoff, backoff, resolveBackoff } from "../shared/reconnect.ts";
+import { MAX_TIMER_MS, timeLimit } from "../shared/time-limit.ts";
 import type { TokenSource } from "../shared/token.ts";
 import { firstAnswer } from "./first-answer.ts";
 import { type HttpRequest, httpRequest, httpUrl, sizeOf } from "./http-request.ts";
 import { readAnswer, readError } from "./http-response.ts";
 import { PageLoop } from "./page-loop.ts";
+import { fetchEndpoint } from "./redirects.ts";
 import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
+import { UnexpectedAnswerError } from "./rest-errors.ts";
 import { askedDelay, mayRetry, type RetryPolicy } from "./retries.ts";
 
 export interface RestOptions {
@@ -53,14 +56,14 @@ export class RestTransport implements RestCaller {
   readonly #maxRetries: number;
   readonly #fetch: typeof globalThis.fetch;
 
-  /** @throws TypeError if `url` is invalid */
+  /** @throws TypeError if `url` or `requestTimeoutMs` is invalid */
   constructor(options: RestOptions) {
     this.#base = httpUrl(options.url);
     this.#token = options.token;
-    this.#timeoutMs = options.requestTimeoutMs ?? 30_000;
+    this.#timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;
     this.#maxRetries = options.maxRetries ?? 3;
-    this.delays = { minDelayMs: 250, maxDelayMs: 30_000, ...options.retry };
+    this.delays = resolveBackoff(options.retry);
     const given = options.fetch ?? globalThis.fetch;
     // Browsers require `fetch` to be called without another `this`.
     this.#fetch = (...parameters) => given(...parameters);
@@ -69,8 +72,7 @@ export class RestTransport implements RestCaller {
   /** @throws RestError, UnexpectedAnswerError, ConnectionLostError, RequestTimeoutError, or the signal's reason */
   async request<Body>(route: Route, input: object, options: RequestOptions = {}): Promise<Answer<Body>> {
     const hasKey = route.headers?.[KEY] !== undefined;
-    // The caller's own key takes precedence.
-    const keyed = hasKey ? { [KEY]: randomId(), ...input } : input;
+    const keyed = hasKey ? { ...input, [KEY]: (input as { readonly [KEY]?: string })[KEY] ?? randomId() } : input;
     const retryPolicy = route.method === "GET" ? "read" : hasKey ? "keyed" : "never";
     const request = httpRequest(this.#base, route, keyed);
     for (let attempt = 0; ; attempt++) {
@@ -83,7 +85,7 @@ export class RestTransport implements RestCaller {
         return answer;
       } catch (error) {
         const asked = askedDelay(error);
-        const isOver = attempt >= this.#maxRetries || asked > this.delays.maxDelayMs || options.signal?.aborted === true;
+        const isOver = !(attempt < this.#maxRetries) || asked > this.delays.maxDelayMs || options.signal?.aborted === true;
         if (isOver || !mayRetry(error, retryPolicy, attempt > 0)) throw error;
         await pause(Math.max(asked, backoff(attempt, this.delays, Math.random())), options.signal);
       }
@@ -102,7 +104,7 @@ export class RestTransport implements RestCaller {
   async open(route: Route, input: object, accept: string, signal: AbortSignal): Promise<Response> {
     const request = httpRequest(this.#base, route, input);
     const response = await this.#send({ ...request, headers: { ...request.headers, accept } }, signal);
-    if (!response.ok) throw await readError(response);
+    if (!response.ok || !response.headers.get("content-type")?.startsWith(accept)) throw await readError(response);
     return response;
   }
 
@@ -110,15 +112,14 @@ export class RestTransport implements RestCaller {
     // The time limit does not apply to reading a streamed body.
     const late = new AbortController();
     const timeoutMs = this.#timeoutMs + (route.takesFiles || route.takesBytes ? sizeOf(request) / SLOWEST_UPLINK : 0);
-    const timer = setTimeout(() => late.abort(), timeoutMs);
+    const timer = setTimeout(() => late.abort(), Math.min(timeoutMs, MAX_TIMER_MS));
     try {
       const response = await this.#respond(
         request,
         signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]),
         retryPolicy,
       );
-      if (!response.ok && !route.expected?.includes(response.status)) throw await readError(response);
-      return await readAnswer(response, route.body);
+      return await readAnswer(response, route);
     } catch (error) {
       signal?.throwIfAborted();
       if (!late.signal.aborted) throw error;
@@ -144,9 +145,10 @@ export class RestTransport implements RestCaller {
     const token = typeof this.#token === "function" ? await this.#token() : this.#token;
     if (token !== undefined) authorize(headers, token);
     try {
-      return await this.#fetch(url, { ...request, headers, signal });
+      const init = { ...request, headers, signal };
+      return await fetchEndpoint(this.#fetch, { base: this.#base, url, init, hasCredentials: token !== undefined });
     } catch (error) {
-      if (signal.aborted) throw error;
+      if (signal.aborted || error instanceof UnexpectedAnswerError) throw error;
       throw new ConnectionLostError(
         "The gateway cannot be reached, or the connection was lost. Whether the request took effect is unknown.",
         {

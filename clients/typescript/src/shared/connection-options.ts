@@ -1,5 +1,6 @@
-import type { Backoff } from "./reconnect.ts";
+import { type Backoff, resolveBackoff } from "./reconnect.ts";
 import { SilenceLimits } from "./silence-limits.ts";
+import { timeLimit } from "./time-limit.ts";
 import type { TokenSource } from "./token.ts";
 import { webSocketUrl } from "./url.ts";
 
@@ -48,7 +49,7 @@ export interface ConnectionSettings {
  * Applies the defaults.
  *
  * @param path path of the WebSocket, relative to the gateway's URL
- * @throws TypeError if `url` is invalid or no WebSocket implementation is available
+ * @throws TypeError if `url` or a time limit is invalid, or no WebSocket implementation is available
  */
 export function resolveConnectionOptions(options: ConnectingOptions, path: string): ConnectionSettings {
   const { WebSocket = globalThis.WebSocket, probeAfterMs = 5000, silenceGraceMs = 5000 } = options;
@@ -56,11 +57,11 @@ export function resolveConnectionOptions(options: ConnectingOptions, path: strin
   return {
     url: webSocketUrl(options.url, path),
     token: options.token,
-    requestTimeoutMs: options.requestTimeoutMs ?? 30_000,
-    handshakeTimeoutMs: options.handshakeTimeoutMs ?? 10_000,
+    requestTimeoutMs: timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000),
+    handshakeTimeoutMs: timeLimit("handshakeTimeoutMs", options.handshakeTimeoutMs ?? 10_000),
     silenceGraceMs,
     silenceLimits: new SilenceLimits(probeAfterMs, silenceGraceMs),
-    backoff: { minDelayMs: 250, maxDelayMs: 30_000, ...options.reconnect },
+    backoff: resolveBackoff(options.reconnect),
     maxQueuedCalls: options.maxQueuedCalls ?? 1000,
     WebSocket,
   };

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CLOSE_CODES, RECONNECT } from "../../../../generated/gateway/close-codes.ts";
 import { RECONNECT as OWN_RECONNECT } from "../generated/close-codes.ts";
-import { backoff, type Disconnect, reconnectAfter, reconnectDelay } from "./reconnect.ts";
+import { backoff, type Disconnect, reconnectAfter, reconnectDelay, resolveBackoff } from "./reconnect.ts";
 
 const limits = { minDelayMs: 100, maxDelayMs: 1000 };
 const lost = (code: number, retryAfterMs = 0): Disconnect => ({ error: new Error("lost"), reconnect: reconnectAfter(code), retryAfterMs });
@@ -54,4 +54,8 @@ test.each([
 
 test("no wait that the gateway asks for brings back a client that is to stay away", () => {
   expect(reconnectDelay(lost(CLOSE_CODES.FORBIDDEN, 1000), 0, limits, 0)).toBeNull();
+});
+
+test("a limit that is undefined keeps its default", () => {
+  expect(resolveBackoff({ minDelayMs: undefined as never, maxDelayMs: 1000 })).toEqual({ minDelayMs: 250, maxDelayMs: 1000 });
 });

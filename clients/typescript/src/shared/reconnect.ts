@@ -21,6 +21,11 @@ export interface Backoff {
  */
 const SPREAD = 0.2;
 
+/** Applies the defaults to limits that are absent or undefined. */
+export function resolveBackoff(limits: Partial<Backoff> | undefined): Backoff {
+  return { minDelayMs: limits?.minDelayMs ?? 250, maxDelayMs: limits?.maxDelayMs ?? 30_000 };
+}
+
 /** Returns when to reconnect after a close code. */
 export function reconnectAfter(code: number): Disconnect["reconnect"] {
   return RECONNECT[code] ?? "soon";

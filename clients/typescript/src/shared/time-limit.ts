@@ -1,0 +1,12 @@
+/** Longest delay of a timer, in ms: about 25 days. A timer with a longer one fires at once. */
+export const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/**
+ * Returns the value of an option as the delay of a timer.
+ *
+ * @throws TypeError if it is not a positive number
+ */
+export function timeLimit(option: string, ms: number): number {
+  if (!(ms > 0)) throw new TypeError(`${option} must be a positive number.`);
+  return Math.min(ms, MAX_TIMER_MS);
+}
