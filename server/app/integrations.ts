@@ -3,6 +3,7 @@ import { isResponsible } from "../foundation/responsible.ts";
 import { GitProxy } from "../integrations/github/git-proxy.ts";
 import { GithubIntegration } from "../integrations/github/github-integration.ts";
 import { GithubRepositories } from "../integrations/github/github-repositories.ts";
+import { SessionBranches } from "../integrations/github/session-branches.ts";
 import { IntegrationStore } from "../integrations/integration-store.ts";
 import { IntegrationsService } from "../integrations/integrations-service.ts";
 import { restrictedRequest } from "../security/restricted-fetch.ts";
@@ -29,18 +30,21 @@ export function createIntegrations(
   const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, warn });
   const github = new GithubIntegration(service, config.integrationNetworks);
   service.add(github);
+  const branches = new SessionBranches(storage.layout);
   const proxy = new GitProxy({
     file: storage.layout.gitProxy,
     access: (tenantId) => github.access(tenantId),
     open: restrictedRequest(config.integrationNetworks),
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onRefused: (tenantId) => void service.failed(tenantId, github.name, "GitHub has rejected the token for a repository."),
+    onNewBranches: (sessionId, names) => branches.add(sessionId, names),
   });
   const recordOf = async (tenantId: string, sessionId: string) => (await directory.find(tenantId, sessionId)).record;
   const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => repositories.continueClone(tenantId, record));
   const repositories = new GithubRepositories({
     github,
     proxy,
+    branches,
     storage,
     recordOf,
     changed,

@@ -152,6 +152,11 @@ export class Layout {
     return join(this.session(sessionId), "skills.json");
   }
 
+  /** List of the branches that a session has created at GitHub, one a line. */
+  createdBranches(sessionId: string): string {
+    return join(this.session(sessionId), "branches");
+  }
+
   /** Folder for a restore of workspace files that is not complete. */
   restoring(sessionId: string): string {
     return join(this.session(sessionId), "restoring");

@@ -12,6 +12,7 @@ import { newToken } from "../../security/random-token.ts";
 import { HostNotPermittedError, type OpenRequest } from "../../security/restricted-fetch.ts";
 import { gitHostOf, type Repository } from "./git-address.ts";
 import type { GithubAccess } from "./github-client.ts";
+import { reportingBranches } from "./ref-updates.ts";
 
 export interface GitProxyOptions {
   /** File with the port and the secret of the proxy, so that agents which outlive the gateway still reach GitHub. */
@@ -23,11 +24,14 @@ export interface GitProxyOptions {
   readonly owns?: (tenantId: string, sessionId: string) => boolean;
   /** Called when GitHub rejects the token of a tenant. */
   readonly onRefused: (tenantId: string) => void;
+  /** Called before a push creates branches. The push waits for it. */
+  readonly onNewBranches?: (sessionId: string, branches: readonly string[]) => Promise<void>;
 }
 
 /** Access of a session to its repository. */
 interface Grant extends Repository {
   readonly tenantId: string;
+  readonly sessionId: string;
   readonly key: string;
 }
 
@@ -64,7 +68,7 @@ export class GitProxy {
     this.#server ??= this.#listen();
     const { port, secret } = await this.#server;
     const key = createHmac("sha256", secret).update(sessionId).digest("base64url");
-    this.#grants.set(sessionId, { tenantId, owner, name, key });
+    this.#grants.set(sessionId, { tenantId, sessionId, owner, name, key });
     return { url: `http://127.0.0.1:${port}/git/${key}`, key };
   }
 
@@ -128,8 +132,10 @@ export class GitProxy {
     outgoing.on("timeout", () => outgoing.destroy(new Error("GitHub has not answered in time.")));
     response.on("close", () => outgoing.destroy());
     const answered = once(outgoing, "response") as Promise<[IncomingMessage]>;
+    const report = async (branches: string[]) => this.#options.onNewBranches?.(grant.sessionId, branches);
+    const body = action === "git-receive-pack" ? reportingBranches(request, report) : request;
     // GitHub may answer before it has read the whole request, for example to reject it.
-    pipeline(request, outgoing).catch((error: Error) => outgoing.destroy(error));
+    pipeline(body, outgoing).catch((error: Error) => outgoing.destroy(error));
     const [answer] = await answered;
     const { statusCode = 502 } = answer;
     if (statusCode === 401) {

@@ -7,23 +7,32 @@ import type {
   SessionRepository,
 } from "../../../generated/gateway/types.ts";
 import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../request/gateway-error.ts";
 import type { StartingSession } from "../../sessions/agent/provisions.ts";
 import type { SessionKey } from "../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import { readHead } from "./checkout.ts";
-import { cloneUrl, gitEnvironment, gitHostOf } from "./git-address.ts";
+import { cloneUrl, gitEnvironment, gitHostOf, type Repository } from "./git-address.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import { pullRequestOf } from "./github-views.ts";
 import { push } from "./push.ts";
 import { RepositoryClones, type RepositoryClonesOptions } from "./repository-clones.ts";
 import { GitError } from "./run-git.ts";
+import { defaultBranchOf, isUsableBranch, type SessionBranches } from "./session-branches.ts";
 
 export interface GithubRepositoriesOptions extends RepositoryClonesOptions {
   readonly github: Pick<GithubIntegration, "ask" | "access">;
+  readonly branches: Pick<SessionBranches, "has">;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
   readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
+}
+
+/** A commit in the workspace of a session. */
+interface PushSource extends SessionKey {
+  readonly repository: Repository;
+  readonly commit: string;
+  readonly signal: AbortSignal;
 }
 
 /** Clones the repositories of sessions, and gives their agents access to them. */
@@ -113,7 +122,8 @@ export class GithubRepositories implements SessionRepositories {
   }
 
   /**
-   * Pushes the latest commit of a workspace, and creates a pull request for it.
+   * Pushes the latest commit of a workspace, and creates a pull request for it. The commit goes to the branch that is checked out if that
+   * is new at GitHub or the session has created it, and otherwise to the branch that is named after the session.
    *
    * @throws GatewayError INVALID_STATE if there is nothing to push; errors of GitHub
    */
@@ -123,32 +133,18 @@ export class GithubRepositories implements SessionRepositories {
     { base: wanted, ...about }: NewSessionPullRequest,
     signal: AbortSignal,
   ): Promise<GithubPullRequest> {
-    const { github, proxy, storage } = this.#options;
     const { owner, name, ref, branch, commit } = await this.checkout(session);
     if (session.archived) throw new GatewayError("INVALID_STATE", "The session is archived.");
     if (commit === undefined)
       throw new GatewayError("INVALID_STATE", "The workspace has no commit yet. Ask the agent to commit its changes.");
     const base = wanted ?? ref;
-    // Never push to the branch that the session began with: others work on it, too.
-    const isShared = branch === undefined || branch === ref || branch === base;
-    const head = isShared ? `diminuendo/${session.id.slice(0, 8)}` : branch;
-    const host = gitHostOf(await github.access(tenantId));
-    const { url: proxyUrl } = await proxy.open(tenantId, session.id, { owner, name });
-    try {
-      await push({
-        workspace: storage.layout.workspace(session.id),
-        temporary: storage.layout.session(session.id),
-        url: cloneUrl(host, { owner, name }),
-        environment: gitEnvironment(proxyUrl, host, { owner, name }),
-        commit,
-        branch: head,
-        signal,
-      });
-    } catch (error) {
-      if (error instanceof GitError) throw new GatewayError("INVALID_STATE", error.message);
-      if (error instanceof GatewayError) throw new GatewayError(error.code, error.message.replaceAll(proxyUrl, host));
-      throw error;
-    }
+    let head = defaultBranchOf(session.id);
+    if (base === head) throw invalidField("/base", "must not be the branch of the session");
+    const source = { tenantId, sessionId: session.id, repository: { owner, name }, commit, signal };
+    const isCandidate = branch !== undefined && branch !== ref && branch !== base && isUsableBranch(branch);
+    if (isCandidate && (await this.#push(source, branch, !(await this.#isOwnBranch(source, branch))))) head = branch;
+    else await this.#push(source, head, false);
+    const { github } = this.#options;
     return pullRequestOf(await github.ask(tenantId, (octokit) => octokit.rest.pulls.create({ owner, repo: name, head, base, ...about })));
   }
 
@@ -156,6 +152,36 @@ export class GithubRepositories implements SessionRepositories {
   async close(): Promise<void> {
     await this.#clones.close();
     await this.#options.proxy.close();
+  }
+
+  /** Whether a session has created a branch. The first branch of an empty repository becomes its default, and belongs to everybody. */
+  async #isOwnBranch({ tenantId, sessionId, repository: { owner, name } }: PushSource, branch: string): Promise<boolean> {
+    const { github, branches } = this.#options;
+    if (!(await branches.has(sessionId, branch))) return false;
+    return (await github.ask(tenantId, (octokit) => octokit.rest.repos.get({ owner, repo: name }))).default_branch !== branch;
+  }
+
+  /** Pushes through the proxy. See `push`. */
+  async #push({ tenantId, sessionId, repository, commit, signal }: PushSource, branch: string, onlyNew: boolean): Promise<boolean> {
+    const { github, proxy, storage } = this.#options;
+    const host = gitHostOf(await github.access(tenantId));
+    const { url: proxyUrl } = await proxy.open(tenantId, sessionId, repository);
+    try {
+      return await push({
+        workspace: storage.layout.workspace(sessionId),
+        temporary: storage.layout.session(sessionId),
+        url: cloneUrl(host, repository),
+        environment: gitEnvironment(proxyUrl, host, repository),
+        commit,
+        branch,
+        onlyNew,
+        signal,
+      });
+    } catch (error) {
+      if (error instanceof GitError) throw new GatewayError("INVALID_STATE", error.message);
+      if (error instanceof GatewayError) throw new GatewayError(error.code, error.message.replaceAll(proxyUrl, host));
+      throw error;
+    }
   }
 
   async #checkRef(tenantId: string, owner: string, repo: string, ref: string): Promise<void> {

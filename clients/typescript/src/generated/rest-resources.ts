@@ -3937,8 +3937,8 @@ export class CheckoutsRest {
 
   /**
    * Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
-   * of it. If the session is on the branch that it began with, the commit is pushed to a new branch. Fails with `INVALID_STATE` if there is
-   * nothing to push.
+   * of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
+   * session's branch `diminuendo/…`. Fails with `INVALID_STATE` if there is nothing to push.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request`.
    */
