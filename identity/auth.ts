@@ -3,10 +3,11 @@ import { sso } from "@better-auth/sso";
 import { betterAuth, type GenericEndpointContext } from "better-auth";
 import { APIError, createAuthMiddleware, isAPIError } from "better-auth/api";
 import { deviceAuthorization, jwt, twoFactor } from "better-auth/plugins";
-import { removeLostFactors } from "./account-recovery.ts";
+import { mayResetByMail, prepareReset } from "./account-recovery.ts";
 import { type Companies, isCompanySignIn } from "./companies.ts";
+import { allowUserResolution, CompanyAccounts } from "./company-accounts.ts";
 import type { IdentityDatabase } from "./database.ts";
-import { checkSignIn, endpoints, mayJoin } from "./endpoints.ts";
+import { checkAddressConfirmed, checkSignIn, endpoints, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import { type Mail, mailBy, type SendMail } from "./mail.ts";
 import { hasAllowedLength, LONGEST_PASSWORD, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
@@ -51,6 +52,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
   const { publicUrl, smtpUrl, mailFrom, isOpen } = settings;
   const url = new URL(`${publicUrl}${AUTH_PATH}`);
   const send = smtpUrl === null ? null : inBackground(mailBy(smtpUrl, mailFrom), onProblem);
+  const companyAccounts = new CompanyAccounts(database.store, companies);
   const tokens = { issuer: url.href, audience: AUDIENCE, expirationTime: `${TOKEN_LIFETIME_S}s` };
   const signing = {
     disableSettingJwtHeader: true,
@@ -108,10 +110,9 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     },
     user: {
       validateUserInfo: async ({ user, source }, context) => {
-        const email = String(user.email);
-        const provider = source.sso?.providerId;
-        if (provider !== undefined) return companies.admits(provider, email) ? undefined : FOREIGN_ADDRESS;
-        return isOpen || (await mayJoin(gateway, context, email)) ? undefined : UNINVITED;
+        // `CompanyAccounts` has admitted the person.
+        if (source.sso !== undefined) return undefined;
+        return isOpen || (await mayJoin(gateway, context, String(user.email))) ? undefined : UNINVITED;
       },
     },
     emailAndPassword: {
@@ -126,7 +127,9 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
               send({
                 to: user.email,
                 subject: "Reset your password",
-                text: `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nIf you did not ask for it, ignore this message.\n`,
+                text: (await mayResetByMail(database.store, user.id))
+                  ? `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nPasskeys and two-factor authentication stay as they are. If you did not ask for it, ignore this message.\n`
+                  : `Your account uses single sign-on, and cannot get a password by email. Sign in at your company:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
               }),
           }),
     },
@@ -145,20 +148,9 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
               }),
           },
         }),
-    account: { updateAccountOnSignIn: false },
+    // Nobody uses the tokens of a company's provider after the sign-in, and only `CompanyAccounts` links accounts.
+    account: { updateAccountOnSignIn: false, accountLinking: { enabled: false } },
     databaseHooks: {
-      account: {
-        create: {
-          // Nobody uses the tokens of a company's provider after the sign-in.
-          before: async (account) => ({ data: { ...account, accessToken: null, refreshToken: null, idToken: null } }),
-        },
-      },
-      user: {
-        create: {
-          // The company has given the address, in a domain that was confirmed for it.
-          before: async (user, context) => ({ data: { ...user, emailVerified: user.emailVerified || providerOf(context) !== null } }),
-        },
-      },
       session: {
         create: {
           before: async (session, context) => {
@@ -183,6 +175,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
       before: createAuthMiddleware(async (context) => {
         const { path, body } = context;
         await checkSignIn(context, companies);
+        if (isOpen) await checkAddressConfirmed(context);
         // The library reports success even if it cannot delete the session.
         if (path === "/sign-out") await database.endSession("token", await sessionTokenOf(context));
         const email = String(body?.email ?? "").toLowerCase();
@@ -194,7 +187,8 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         const weakness = field === undefined ? null : await weaknessOf(String(body?.[field] ?? ""), email);
         if (weakness !== null) throw new APIError("BAD_REQUEST", { code: "PASSWORD_WEAK", message: weakness });
         if (path === "/reset-password" && hasAllowedLength(String(body?.newPassword ?? ""))) {
-          await removeLostFactors(database.store, String(body?.token ?? ""), Date.now());
+          const token = String(body?.token || context.query?.["token"]);
+          if (!(await prepareReset(database.store, token, Date.now()))) throw new APIError("BAD_REQUEST", INVALID_TOKEN);
         }
         // Somebody else may know the old password.
         return path === "/change-password" ? { context: { body: { ...body, revokeOtherSessions: true } } } : undefined;
@@ -204,6 +198,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         const { returned, newSession } = context.context;
         const isWrong = isAPIError(returned) && returned.status === "UNAUTHORIZED";
         if (path === "/sign-in/email" && !isWrong) await database.forgive(String(body?.email ?? "").toLowerCase());
+        if (path === "/sign-in/email" && !isAPIError(returned)) await database.acceptAddress(String(body?.email).toLowerCase());
         // The session's own token would be a password for everything. The client gets one that is renewed with each use.
         if (path === "/device/token" && newSession) {
           return context.json({ token_type: "refresh_token", refresh_token: await refreshTokens.create(newSession.session.id) });
@@ -217,8 +212,12 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
       twoFactor({ issuer: "Diminuendo", trustDeviceMaxAge: 0 }),
       passkey({ rpID: url.hostname, rpName: "Diminuendo", origin: url.origin, authenticatorSelection: { userVerification: "required" } }),
       deviceAuthorization({ verificationUri: `${publicUrl}/device`, validateClient: (id) => id === CLI }),
-      // Trust in a provider ends at the domains that were confirmed for its tenant.
-      sso({ defaultSSO: companies.forLibrary, domainVerification: { enabled: true } }),
+      allowUserResolution,
+      sso({
+        defaultSSO: companies.forLibrary,
+        domainVerification: { enabled: true },
+        resolveUser: (input) => companyAccounts.resolve(input),
+      }),
       endpoints({ gateway, database, refreshTokens, companies, signing }),
       // Behind the second factor, which withdraws sessions.
       signInRecorder(events),
@@ -251,10 +250,7 @@ function inBackground(send: SendMail, onProblem: AuthOptions["onProblem"]): (mai
 }
 
 const UNINVITED = { error: "UNINVITED", code: "UNINVITED", message: "You need a valid invitation to create an account." };
-const FOREIGN_ADDRESS = {
-  error: "FOREIGN_ADDRESS",
-  errorDescription: "The provider may only sign in people whose mail domain was confirmed for its tenant.",
-};
+const INVALID_TOKEN = { code: "INVALID_TOKEN", message: "The link was used or has expired. Ask for a new one." };
 const LOCKED = {
   code: "ACCOUNT_LOCKED",
   message: "Too many attempts with a wrong password. Sign in with a passkey, or try again in an hour.",

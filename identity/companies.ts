@@ -33,8 +33,8 @@ export class Companies {
   }
 
   /**
-   * Reads the providers from the gateway. Ends the sessions of those that are gone, and removes the links of accounts to them: another
-   * issuer may give the same ID to another person.
+   * Reads the providers from the gateway. Ends the sessions of those that are gone, and moves the links of accounts to them to
+   * `former_link`: another issuer may give the same ID to another person, and the account still belongs to its subject.
    *
    * @throws NoAnswerError
    */
@@ -100,6 +100,12 @@ export class Companies {
       await this.#accounts.transact([
         { sql: "DELETE FROM company WHERE provider = ? AND issuer = ?", params: [provider, issuer], isCondition: true },
         statement("DELETE FROM session WHERE provider = ?", provider),
+        statement(
+          'INSERT INTO former_link SELECT "userId", ?, "accountId", ? FROM account WHERE "providerId" = ? ON CONFLICT DO NOTHING',
+          issuer,
+          tenantId,
+          provider,
+        ),
         statement('DELETE FROM account WHERE "providerId" = ?', provider),
       ]);
     }

@@ -23,14 +23,15 @@ export class IdentityDatabase {
     await store.run("DELETE FROM failure WHERE failed_at < ?", now - HOUR_MS);
     await store.run("DELETE FROM ended_session WHERE ended_at < ?", now - ENDED_MS);
     // The process was killed while it created an account. Without a way to sign in, its address could not even be used again. People from
-    // a company, whose addresses are confirmed, stay: they have none while their company changes its provider.
-    const incomplete = 'DELETE FROM "user" WHERE NOT "emailVerified" AND id NOT IN (SELECT "userId" FROM account)';
+    // a company stay: they have none while their company changes its provider.
+    const incomplete =
+      'DELETE FROM "user" WHERE NOT "emailVerified" AND id NOT IN (SELECT "userId" FROM account UNION SELECT user_id FROM former_link)';
     if (store.isShared) await store.run(`${incomplete} AND "createdAt" < ?`, new Date(now - CREATING_MS).toISOString());
     else await store.run(incomplete);
   }
 
-  /** Removes accounts, and rewrites the database, so that its files hold nothing that was deleted. */
-  async erase(userIds: readonly string[]): Promise<void> {
+  /** Removes the links to the providers of a purged tenant and accounts, and rewrites the database, so that its files hold nothing that was deleted. */
+  async erase(tenantId: string, userIds: readonly string[]): Promise<void> {
     const deletions = [
       'DELETE FROM failure WHERE email IN (SELECT email FROM "user" WHERE id = ?)',
       "DELETE FROM used_code WHERE user_id = ?",
@@ -40,7 +41,11 @@ export class IdentityDatabase {
       'DELETE FROM "user" WHERE id = ?',
       "DELETE FROM sign_in_event WHERE user_id = ?",
     ];
-    await this.store.transact(userIds.flatMap((userId) => deletions.map((sql) => statement(sql, userId))));
+    await this.store.transact([
+      // An account without a password or another link keeps it, so that nobody else gets the account by its address.
+      statement(`DELETE FROM former_link WHERE tenant_id = ? AND user_id IN (SELECT "userId" FROM account)`, tenantId),
+      ...userIds.flatMap((userId) => deletions.map((sql) => statement(sql, userId))),
+    ]);
     this.store.rewrite();
   }
 
@@ -67,6 +72,16 @@ export class IdentityDatabase {
     const sql =
       "INSERT INTO failure (email, failed_at) SELECT ?, ? WHERE (SELECT count(*) FROM failure WHERE email = ? AND failed_at > ?) < ?";
     return this.store.transact([{ sql, params: [email, now, email, now - HOUR_MS, FAILURES], isCondition: true }], email);
+  }
+
+  /** Notes that a person has signed in with an address and their password, and so accepts it if a provider has set it. */
+  async acceptAddress(email: string): Promise<void> {
+    await this.store.run('DELETE FROM unaccepted_address WHERE user_id IN (SELECT id FROM "user" WHERE email = ?)', email);
+  }
+
+  /** Whether the address of an account holds in all tenants of the person, and not only in that of the provider that has set it. */
+  async isAddressAccepted(userId: string): Promise<boolean> {
+    return (await this.store.query("SELECT 1 FROM unaccepted_address WHERE user_id = ?", userId)).length === 0;
   }
 
   /** Takes back that a sign-in has failed. */

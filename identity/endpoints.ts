@@ -39,6 +39,9 @@ const NEEDS_RECENT_SIGN_IN = new Set(["/device/approve", "/passkey/generate-regi
 const NEEDS_OWN_SIGN_IN =
   /^\/(change-password|two-factor\/(enable|disable|generate-backup-codes)|passkey\/(generate-register|verify-registration|delete|update).*)$/;
 
+/** Endpoints that add something to an account which a reset by email does not remove. */
+const ADDS_FACTOR = new Set(["/two-factor/enable", "/passkey/generate-register-options"]);
+
 const INVITATION_COOKIE = "invitation";
 const INVITATION_S = 3600;
 const tokenRequest = z.object({ tenantId: z.string().max(64), refreshToken: z.string().max(200).optional() });
@@ -81,7 +84,9 @@ export function endpoints({ gateway, database, refreshTokens, companies, signing
       accessToken: createAuthEndpoint("/access-token", { method: "POST", body: tokenRequest }, async (context) => {
         const { tenantId, refreshToken } = context.body;
         const { user, session } = await callerOf(context, refreshToken);
-        const role = await asked(() => gateway.ask("membership", { ...personOf({ user, session }), tenantId }));
+        // A provider must not redirect the email of other tenants than its own.
+        const storesAddress = Boolean(session.provider) || (await database.isAddressAccepted(user.id));
+        const role = await asked(() => gateway.ask("membership", { ...personOf({ user, session }), tenantId, storesAddress }));
         if (role === null) throw new APIError("FORBIDDEN", { code: "NOT_A_MEMBER", message: "You are not a member of this tenant." });
         // A token that was not given must not use up the refresh token.
         const next = refreshToken === undefined ? null : await refreshTokens.replace(refreshToken, Date.now());
@@ -162,6 +167,22 @@ export async function checkSignIn(context: GenericEndpointContext, companies: Co
   const age = Date.now() - new Date(session.createdAt).getTime();
   if (age <= LIMITS.stepUpTime && (session.mfa || user.twoFactorEnabled !== true)) return;
   throw new APIError("FORBIDDEN", { code: "STEP_UP_REQUIRED", message: "Your last sign-in was too long ago. Sign in again." });
+}
+
+/**
+ * Checks that the address is confirmed before a passkey or codes are added. Where everybody can sign up, a stranger could otherwise keep
+ * the account of an address from its owner.
+ *
+ * @throws APIError 403
+ */
+export async function checkAddressConfirmed(context: GenericEndpointContext): Promise<void> {
+  if (!ADDS_FACTOR.has(context.path)) return;
+  const { user } = await signedIn(context);
+  if (user.emailVerified) return;
+  throw new APIError("FORBIDDEN", {
+    code: "EMAIL_NOT_VERIFIED",
+    message: "Your email address is not confirmed. Open the link that was sent to it, and try again.",
+  });
 }
 
 async function invitationOf(context: GenericEndpointContext): Promise<string | null> {

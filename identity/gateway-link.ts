@@ -15,7 +15,7 @@ export class GatewayLink {
   /** Called when sign-in providers have changed. */
   onCompaniesChanged: () => void = () => undefined;
   /** Called when a tenant is purged. */
-  onErase: (userIds: readonly string[]) => void = () => undefined;
+  onErase: (tenantId: string, userIds: readonly string[]) => void = () => undefined;
   readonly #waiting = new Map<number, { resolve: (answer: unknown) => void; reject: (error: Error) => void }>();
   #lastId = 0;
   #answerMs = ANSWER_MS;
@@ -25,7 +25,7 @@ export class GatewayLink {
       if (message.type === "answer") this.#waiting.get(message.id)?.resolve(message.answer);
       else if (message.type === "start" && message.databaseUrl !== null) this.#answerMs = CLUSTER_ANSWER_MS;
       else if (message.type === "companies-changed") this.onCompaniesChanged();
-      else if (message.type === "erase") this.onErase(message.userIds);
+      else if (message.type === "erase") this.onErase(message.tenantId, message.userIds);
       else if (message.type === "no-answer") this.#waiting.get(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
     });
   }

@@ -112,10 +112,10 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
   gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
   gateway.onCompaniesChanged = refreshCompanies;
-  gateway.onErase = (userIds) => {
+  gateway.onErase = (tenantId, userIds) => {
     const erasing = companies
       .refresh()
-      .then(() => database.erase(userIds))
+      .then(() => database.erase(tenantId, userIds))
       .finally(report);
     erasing.then(
       () => gateway.tell({ type: "erased", failure: null }),

@@ -70,8 +70,11 @@ export interface Questions {
     readonly question: { readonly userId: string; readonly email: string; readonly invitation: string };
     readonly answer: TenantOfPerson | null;
   };
-  /** The role of a person in a tenant; null if there is none. */
-  readonly membership: { readonly question: SignedInPerson & { readonly tenantId: string }; readonly answer: string | null };
+  /** The role of a person in a tenant; null if there is none. With `storesAddress`, the member gets the person's address. */
+  readonly membership: {
+    readonly question: SignedInPerson & { readonly tenantId: string; readonly storesAddress: boolean };
+    readonly answer: string | null;
+  };
   /** Records an event in the journals of the person's tenants. */
   readonly record: { readonly question: { readonly event: SignInEvent }; readonly answer: true };
   /** Tells the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
@@ -136,7 +139,7 @@ export type ToIdentity =
   /** Sign-in providers of companies have changed. */
   | { readonly type: "companies-changed" }
   /** A tenant is being purged. Removes what is stored about its providers, and the accounts of people who have no other tenant. */
-  | { readonly type: "erase"; readonly userIds: readonly string[] }
+  | { readonly type: "erase"; readonly tenantId: string; readonly userIds: readonly string[] }
   | { readonly type: "answer"; readonly id: number; readonly answer: unknown }
   /** The gateway could not answer. */
   | { readonly type: "no-answer"; readonly id: number };

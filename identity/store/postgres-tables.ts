@@ -36,6 +36,12 @@ export const DEFINITIONS = `
   CREATE TABLE IF NOT EXISTS signed_in (session_id text PRIMARY KEY);
   CREATE TABLE IF NOT EXISTS company (provider text PRIMARY KEY, issuer text NOT NULL);
   CREATE TABLE IF NOT EXISTS device_provider (device_code text PRIMARY KEY, provider text);
+  CREATE TABLE IF NOT EXISTS former_link (
+    user_id text NOT NULL REFERENCES "user" (id) ON DELETE CASCADE, issuer text NOT NULL, sub text NOT NULL, tenant_id text NOT NULL,
+    PRIMARY KEY (user_id, issuer, sub, tenant_id)
+  );
+  CREATE INDEX IF NOT EXISTS former_link_by_sub ON former_link (sub);
+  CREATE TABLE IF NOT EXISTS unaccepted_address (user_id text PRIMARY KEY REFERENCES "user" (id) ON DELETE CASCADE);
 
   CREATE OR REPLACE FUNCTION session_ended() ${TRIGGER_FUNCTION} AS $$
   BEGIN

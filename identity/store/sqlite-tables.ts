@@ -11,6 +11,8 @@ import type { AccountChange } from "../protocol.ts";
  * - `signed_in`: sessions whose beginning was noted, so that it happens once
  * - `company`: providers at which somebody may have signed in, with the issuer to which the links of their accounts belong
  * - `device_provider`: codes of devices that a person has approved, with the provider of that person's session
+ * - `former_link`: links of accounts to users of providers that were deleted, or have another issuer by now
+ * - `unaccepted_address`: accounts with a password whose address a provider has changed, until the person signs in with both
  */
 export const TABLES = `
   CREATE TABLE IF NOT EXISTS used_code (user_id TEXT NOT NULL, code TEXT NOT NULL, used_at INTEGER NOT NULL, PRIMARY KEY (user_id, code)) WITHOUT ROWID;
@@ -35,6 +37,15 @@ export const TABLES = `
   CREATE TABLE IF NOT EXISTS signed_in (session_id TEXT PRIMARY KEY) WITHOUT ROWID;
   CREATE TABLE IF NOT EXISTS company (provider TEXT PRIMARY KEY, issuer TEXT NOT NULL) WITHOUT ROWID;
   CREATE TABLE IF NOT EXISTS device_provider (device_code TEXT PRIMARY KEY, provider TEXT) WITHOUT ROWID;
+  CREATE TABLE IF NOT EXISTS former_link (
+    user_id TEXT NOT NULL REFERENCES user (id) ON DELETE CASCADE,
+    issuer TEXT NOT NULL,
+    sub TEXT NOT NULL,
+    tenant_id TEXT NOT NULL,
+    PRIMARY KEY (user_id, issuer, sub, tenant_id)
+  ) WITHOUT ROWID;
+  CREATE INDEX IF NOT EXISTS former_link_by_sub ON former_link (sub);
+  CREATE TABLE IF NOT EXISTS unaccepted_address (user_id TEXT PRIMARY KEY REFERENCES user (id) ON DELETE CASCADE) WITHOUT ROWID;
 `;
 
 /** SQL for the time in Unix milliseconds. Triggers also run in the `sqlite3` of an operator, whose version may be old. */

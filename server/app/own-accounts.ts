@@ -3,6 +3,7 @@ import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
 import { FIRST_TENANT, Operators } from "../identity/operators.ts";
 import { startIdentity } from "../identity/start-identity.ts";
 import { OperatorInvitations } from "../platform/operator-invitations.ts";
+import { storeOperatorEmail } from "../platform/operator-store.ts";
 import { predefinedGrant } from "../request/role-grant.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
@@ -12,9 +13,10 @@ import type { SessionParts } from "./session-parts.ts";
 export async function startAccounts(
   identity: BuiltinIdentity,
   { config, storage, gate, gateways, now, observer: { warn } }: Core,
-  { access, invitations, members, companies, autoJoin, memberships: index, memberChanges: changes, platform, roleChanges }: Services,
+  services: Services,
   { directory: sessions }: SessionParts,
 ): Promise<string | null> {
+  const { access, invitations, members, companies, autoJoin, memberships: index, memberChanges: changes, platform, roleChanges } = services;
   const operators = new Operators({
     invitations: new OperatorInvitations(platform, now),
     storage,
@@ -33,8 +35,13 @@ export async function startAccounts(
     await sessions.openTenant(FIRST_TENANT);
     await autoJoin.join(FIRST_TENANT, role, person);
   };
-  startIdentity({ identity, invitations, operators, members, companies, index, sessions, storage, admit, onEnded });
+  const storeAddress = async (tenantId: string, { userId, email }: SignedInPerson) => {
+    if (!(await members.storeEmail(tenantId, userId, email))) return;
+    await storeOperatorEmail(platform, userId, email).catch((error: unknown) => warn("", "", "storing an operator's email failed", error));
+  };
+  startIdentity({ identity, invitations, operators, members, companies, index, sessions, storage, admit, storeAddress, onEnded });
   try {
+    await services.operators.reviewAll();
     return await noticeOf(operators, identity.publicUrl, gateways.isCluster);
   } catch (error) {
     // Members can sign in all the same.

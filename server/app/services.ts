@@ -121,6 +121,10 @@ export function createServices(core: Core, parts: SessionParts): Services {
     platform,
     userIds: config.operators ?? (config.devMode ? [DEVELOPER.userId] : []),
     hasAccounts: config.builtinIdentity !== null,
+    isRemoved: async (tenantId, userId) =>
+      (await directory.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 1,
+    now,
+    warn,
   });
   const memberships = new MembershipIndex({ database: platform, storage, tenants: () => directory.storedTenants(), warn });
   const members = new MemberDirectory({
@@ -128,7 +132,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
     sessions: directory,
     index: memberships,
     autoJoinRole: config.autoJoinRole,
-    isByInvitation: config.builtinIdentity !== null,
+    hasAccounts: config.builtinIdentity !== null,
     warn,
     now,
   });

@@ -144,7 +144,7 @@ function purgeSteps(
     {
       name: "accounts",
       async run(tenantId) {
-        await identity?.erase(await data.exclusiveMembers(tenantId, config.operators ?? []));
+        await identity?.erase(tenantId, await data.exclusiveMembers(tenantId, config.operators ?? []));
       },
     },
     {

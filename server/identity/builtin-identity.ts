@@ -112,9 +112,9 @@ export class BuiltinIdentity implements TokenVerifier {
   }
 
   /** See `OwnIdentity.erase`. @throws GatewayError SHUTTING_DOWN while the process is not ready */
-  async erase(userIds: readonly string[]): Promise<void> {
+  async erase(tenantId: string, userIds: readonly string[]): Promise<void> {
     this.address();
-    await this.#process?.erase(userIds);
+    await this.#process?.erase(tenantId, userIds);
   }
 
   /** @throws GatewayError SHUTTING_DOWN while the process is not ready */

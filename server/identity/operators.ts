@@ -10,7 +10,7 @@ import type { Storage } from "../storage/storage.ts";
 export interface OperatorsOptions {
   readonly invitations: OperatorInvitations;
   readonly storage: Pick<Storage, "transact">;
-  readonly sessions: Pick<SessionDirectory, "openTenant">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isActive" | "storedTenants">;
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "isEmpty">;
   /** Runs changes of the members and roles of a tenant one after the other. */
@@ -75,7 +75,8 @@ export class Operators {
   async #makeOwner(operator: NewOperator): Promise<void> {
     const { invitations, storage, sessions, members, changes, onOwner, now } = this.#options;
     const { tenantId, userId, email } = operator;
-    await sessions.openTenant(tenantId);
+    // If all tenants are suspended or archived, only a new operator can resume them.
+    if (sessions.isActive(tenantId) || !(await sessions.storedTenants()).includes(tenantId)) await sessions.openTenant(tenantId);
     await changes.run(tenantId, async () => {
       const row = await members.read(tenantId, userId);
       const before = row === undefined || row.removed === 1 ? null : { role: row.role };

@@ -76,12 +76,12 @@ export class OwnIdentity {
   }
 
   /** Removes accounts, and what is stored about providers that are gone. The process must be ready. Calls must not overlap. */
-  erase(userIds: readonly string[]): Promise<void> {
+  erase(tenantId: string, userIds: readonly string[]): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#onErased = (failure) => (failure === null ? resolve() : reject(new Error(failure)));
       const { child } = this.#process;
       if (child === null) this.#onErased("The identity process is not running.");
-      else sendTo(child, { type: "erase", userIds });
+      else sendTo(child, { type: "erase", tenantId, userIds });
     });
   }
 

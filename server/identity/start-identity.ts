@@ -15,12 +15,14 @@ export interface StartIdentityOptions extends MembershipsOptions {
   readonly companies: Pick<CompanyProviders, "all" | "enter">;
   /** Lets a person in without an invitation, if people may join so. */
   readonly admit: (person: SignedInPerson) => Promise<void>;
+  /** Gives a member the address of their account. */
+  readonly storeAddress: (tenantId: string, person: SignedInPerson) => Promise<void>;
   readonly onEnded: IdentityStart["onEnded"];
 }
 
 /** Starts the identity process. */
 export function startIdentity(options: StartIdentityOptions): void {
-  const { identity, invitations, operators, storage, companies, admit, onEnded } = options;
+  const { identity, invitations, operators, storage, companies, admit, storeAddress, onEnded } = options;
   const memberships = new Memberships(options);
   const journal = new SignInJournal({ storage, memberships });
   const answers: IdentityStart["answers"] = {
@@ -39,10 +41,12 @@ export function startIdentity(options: StartIdentityOptions): void {
       }
     },
     companies: () => companies.all(),
-    membership: async ({ tenantId, ...person }) => {
+    membership: async ({ tenantId, storesAddress, ...person }) => {
       if (person.provider === null) await admit(person);
       const mayEnter = person.provider === null || (await companies.enter(person)) === tenantId;
-      return mayEnter ? memberships.roleIn(tenantId, person.userId) : null;
+      const role = mayEnter ? await memberships.roleIn(tenantId, person.userId) : null;
+      if (role !== null && storesAddress) await storeAddress(tenantId, person);
+      return role;
     },
     record: async ({ event }) => {
       await journal.record(event);

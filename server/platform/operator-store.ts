@@ -33,6 +33,23 @@ export async function isOperator(database: PlatformDatabase, userId: string): Pr
   return (await database.query("SELECT 1 FROM operators WHERE user_id = ?", [userId])).length > 0;
 }
 
+/**
+ * Returns the tenants on whose membership the authority of an operator depends: those of their invitations, or all of their tenants if
+ * those were purged. None while an invitation has not made them owner yet.
+ */
+export async function tenantsOfOperator(database: PlatformDatabase, userId: string): Promise<string[]> {
+  const sql = "SELECT tenant_id, accepted_email FROM operator_invitations WHERE accepted_by = ?";
+  const invited = await database.query<{ tenant_id: string; accepted_email: string | null }>(sql, [userId]);
+  if (invited.some((row) => row.accepted_email !== null)) return [];
+  const all = () => database.query<{ tenant_id: string }>("SELECT tenant_id FROM memberships WHERE user_id = ?", [userId]);
+  return (invited.length > 0 ? invited : await all()).map((row) => row.tenant_id);
+}
+
+/** Stores the new address of a user who may be an operator. */
+export async function storeOperatorEmail(database: PlatformDatabase, userId: string, email: string): Promise<void> {
+  await database.transact([{ sql: "UPDATE operators SET email = ? WHERE user_id = ?", params: [email, userId] }]);
+}
+
 /** Removes an operator, who stays a member of their tenants. Returns false if there is none with this user ID. */
 export async function removeOperator(database: PlatformDatabase, userId: string, origin: Origin, now: number): Promise<boolean> {
   const statement = { sql: "DELETE FROM operators WHERE user_id = ?", params: [userId] };

@@ -4,7 +4,9 @@ import type { Statement } from "../storage/requests.ts";
 
 /** Data of the entries in the operators' journal, by their types. */
 interface PlatformJournalData {
+  "account.address_released": Readonly<Record<string, never>>;
   "account.recovery_created": Readonly<Record<string, never>>;
+  "account.unlinked": Readonly<Record<string, never>>;
   "cluster.restored": Readonly<Record<string, never>>;
   "flags.changed": { readonly names: readonly string[] };
   "gateway.drain_requested": { readonly name: string };

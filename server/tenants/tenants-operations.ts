@@ -120,7 +120,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
   }
 
   purge({ tenantId, body }: rest.TenantsPurgeInput, { origin, membership }: Call) {
-    const { lifecycle, purges, hasAccounts } = this.#options;
+    const { store, lifecycle, purges, hasAccounts } = this.#options;
     return lifecycle.inTurn(tenantId, async (existing) => {
       let tenant = found(existing);
       // A repeated request has the name that the first one has removed.
@@ -130,6 +130,11 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
         }
         if (hasAccounts && tenantId === membership.tenantId) {
           throw new GatewayError("CONFLICT", "You are signed in to this tenant. Switch to another one, so that you can still sign in.");
+        }
+        // A token outlives the purge of its tenant. Without any tenant, nobody could sign in or become an operator.
+        const own = hasAccounts ? await store.read(membership.tenantId) : null;
+        if (own !== null && isPurged(own)) {
+          throw new GatewayError("CONFLICT", "The tenant that you are signed in to was purged. Switch to another one.");
         }
         tenant = await lifecycle.beginPurge(tenant, origin);
         purges.begin(tenantId);

@@ -9,6 +9,8 @@ export interface Employee {
   readonly sub: string;
   readonly email: string;
   readonly name: string;
+  /** True by default. Undefined omits the claim. */
+  readonly email_verified?: unknown;
 }
 
 /** Client that the gateway is at every provider. */
@@ -25,8 +27,8 @@ export class CompanyProvider {
     this.employee = employee;
   }
 
-  /** @param redirectUrl redirect URL of the client */
-  static async start(redirectUrl: string, employee: Employee): Promise<CompanyProvider> {
+  /** @param redirectUrl redirect URL of the client, or several */
+  static async start(redirectUrl: string | readonly string[], employee: Employee): Promise<CompanyProvider> {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     onTestFinished(() => {
@@ -34,7 +36,7 @@ export class CompanyProvider {
       server.close();
     });
     const company = new CompanyProvider(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, employee);
-    company.#serve(server, redirectUrl);
+    company.#serve(server, [redirectUrl].flat());
     return company;
   }
 
@@ -63,13 +65,13 @@ export class CompanyProvider {
     return `${next.pathname}${next.search}`.replace(/^.*?\/auth\//, "");
   }
 
-  #serve(server: Server, redirectUrl: string): void {
+  #serve(server: Server, redirectUrls: string[]): void {
     const provider = new Provider(this.issuer, {
-      clients: [{ client_id: CLIENT.clientId, client_secret: CLIENT.clientSecret, redirect_uris: [redirectUrl] }],
+      clients: [{ client_id: CLIENT.clientId, client_secret: CLIENT.clientSecret, redirect_uris: redirectUrls }],
       claims: { openid: ["sub"], email: ["email", "email_verified"], profile: ["name"] },
       features: { devInteractions: { enabled: false } },
       interactions: { url: (_context, { uid }) => `/interaction/${uid}` },
-      findAccount: (_context, accountId) => ({ accountId, claims: () => ({ ...this.employee, email_verified: true }) }),
+      findAccount: (_context, accountId) => ({ accountId, claims: () => ({ email_verified: true, ...this.employee }) }),
       loadExistingGrant: async ({ oidc }) => {
         const grant = new provider.Grant({ clientId: CLIENT.clientId, accountId: String(oidc.session?.accountId) });
         grant.addOIDCScope(SCOPE);

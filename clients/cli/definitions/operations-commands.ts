@@ -73,6 +73,22 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     options: HOST_OPTIONS,
   },
   {
+    name: "operator unlink",
+    about: "let an account be linked to another user of a provider",
+    example: "diminuendo operator unlink mia@acme.example",
+    details: `${ON_HOST} Use it if the same person has a new user at their company's provider, or the company has another provider. The next sign-in with this address gets the account, if the provider has verified the address.`,
+    arguments: [{ name: "ADDRESS" }],
+    options: HOST_OPTIONS,
+  },
+  {
+    name: "operator release",
+    about: "free the address of an account for somebody else",
+    example: "diminuendo operator release j.smith@acme.example",
+    details: `${ON_HOST} Use it if the address now belongs to another person, who needs a new account. The former account gets a placeholder for its address, and is signed out.`,
+    arguments: [{ name: "ADDRESS" }],
+    options: HOST_OPTIONS,
+  },
+  {
     name: "operator domains list",
     about: "list the mail domains that belong to tenants",
     example: "diminuendo operator domains list",

@@ -1,11 +1,13 @@
-import { createRecovery } from "../../../identity/account-recovery.ts";
+import { createRecovery, releaseAddress, unlinkAccount } from "../../../identity/account-recovery.ts";
+import type { Accounts } from "../../../identity/store/account-store.ts";
 import { readFact } from "../../platform/facts.ts";
 import { joinLink } from "../../platform/join-link.ts";
 import { OperatorInvitations } from "../../platform/operator-invitations.ts";
-import { listOperators, readJournal, removeOperator } from "../../platform/operator-store.ts";
+import { listOperators, readJournal, removeOperator, storeOperatorEmail } from "../../platform/operator-store.ts";
 import { BY_HOST, platformEvent } from "../../platform/platform-entry.ts";
 import { columns } from "./columns.ts";
 import { CommandFailure } from "./command-failure.ts";
+import type { Host } from "./host.ts";
 import type { OperatorCommand } from "./operator-command.ts";
 
 /** Number of entries of the journal that are printed. */
@@ -26,18 +28,31 @@ export const invite: OperatorCommand = async ({ platform, tenant }, { tenantId: 
 };
 
 /** Creates a link by which somebody sets a new password, in place of the one before. */
-export const recover: OperatorCommand = async ({ platform, accounts }, { argument: email }) => {
-  const publicUrl = await readFact(platform, "publicUrl");
+export const recover: OperatorCommand = async (host, { argument: email }) => {
+  const publicUrl = await readFact(host.platform, "publicUrl");
   if (publicUrl === null) throw new CommandFailure(NO_ACCOUNTS);
-  const database = await accounts();
-  const now = Date.now();
-  const recovery = await createRecovery(database, email, now).finally(() => database.close());
-  if (recovery === null) throw new CommandFailure(`There is no account with the address ${JSON.stringify(email)}.`);
-  const { userId, token, expiresAt } = recovery;
-  await platform.transact([platformEvent(BY_HOST, { type: "account.recovery_created", subject: `accounts/${userId}`, data: {} }, now)]);
+  const create = (accounts: Accounts) => createRecovery(accounts, email, Date.now());
+  const { userId, token, expiresAt } = await changeAccount(host, email, "account.recovery_created", create);
   const link = `${publicUrl}/reset-password#${token}`;
   const notice = `Pass this link on to ${JSON.stringify(email)}. It sets a new password, removes passkeys and codes, and signs all devices out. It works once, for 24 hours.`;
   return { text: link, notice, json: { link, userId, expiresAt: new Date(expiresAt).toISOString() } };
+};
+
+/** Removes the links of an account to users of providers. */
+export const unlink: OperatorCommand = async (host, { argument: email }) => {
+  const { userId } = await changeAccount(host, email, "account.unlinked", (accounts) => unlinkAccount(accounts, email));
+  const notice = `The next person whose company's provider reports ${JSON.stringify(email)} as verified gets this account, with its roles.`;
+  return { text: "", notice, json: { userId, unlinked: true } };
+};
+
+/** Takes the address from an account. */
+export const release: OperatorCommand = async (host, { argument: email }) => {
+  const { userId, placeholder } = await changeAccount(host, email, "account.address_released", (accounts) =>
+    releaseAddress(accounts, email),
+  );
+  await storeOperatorEmail(host.platform, userId, placeholder);
+  const notice = `${JSON.stringify(email)} is free for a new account. The former one has the address ${placeholder}, and stays a member of its tenants until their owners remove it.`;
+  return { text: "", notice, json: { userId, email: placeholder } };
 };
 
 /** Lists the operators. */
@@ -71,6 +86,24 @@ export const journal: OperatorCommand = async ({ platform }) => {
   ]);
   return { text: columns([["TIME (UTC)", "BY", "WHAT", "OF"], ...rows]), notice: "", json };
 };
+
+/**
+ * Changes the account of an address, and records that in the operators' journal.
+ *
+ * @throws CommandFailure if `change` finds no account
+ */
+async function changeAccount<Changed extends { readonly userId: string }>(
+  { platform, accounts }: Host,
+  email: string,
+  type: "account.recovery_created" | "account.unlinked" | "account.address_released",
+  change: (accounts: Accounts) => Promise<Changed | null>,
+): Promise<Changed> {
+  const database = await accounts();
+  const changed = await change(database).finally(() => database.close());
+  if (changed === null) throw new CommandFailure(`There is no account with the address ${JSON.stringify(email)}.`);
+  await platform.transact([platformEvent(BY_HOST, { type, subject: `accounts/${changed.userId}`, data: {} }, Date.now())]);
+  return changed;
+}
 
 function dayOf(time: number): string {
   return new Date(time).toISOString().slice(0, 10);

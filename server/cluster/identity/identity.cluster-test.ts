@@ -106,7 +106,8 @@ test("people sign in across gateways that started together, and an ended session
   // A company's provider, which is set up, replaced and removed at one gateway.
   const { DATABASE_URL, FILES_DIR, PEER_KEY } = cluster.env;
   const confirm = [DIMINUENDO, "operator", "domains", "confirm", "acme.example"];
-  await promisify(execFile)(process.execPath, confirm, { env: { DATABASE_URL, FILES_DIR, PEER_KEY } });
+  const onHost = { env: { DATABASE_URL, FILES_DIR, PEER_KEY } };
+  await promisify(execFile)(process.execPath, confirm, onHost);
   const manage = async ({ url }: GatewayProcess, method: string, body?: object) =>
     (await apiOf(url, ofPhone)(method, "sign-in-providers/acme", body)).status;
   const signInAtCompany = async (gateway: GatewayProcess, email: string) => {
@@ -116,6 +117,17 @@ test("people sign in across gateways that started together, and an ended session
     expect((await provider.signIn(employee, { providerId: "main.acme" })).headers.get("location")).toBe("/");
     expect((await employee.auth("get-session")).body.user.email).toBe(email);
     const token = await employee.token();
+    const { userId } = (await apiOf(first.url, token)("GET", "me")).body;
+
+    // Her address changes, and does not open her account for another user of the provider.
+    const signInAs = async (sub: string, address: string, who = person()) => {
+      provider.employee = { sub, email: address, name: "Employee" };
+      return (await provider.signIn(who, { providerId: "main.acme" })).headers.get("location");
+    };
+    expect(await signInAs("8", email)).toMatch(/error=ADDRESS_TAKEN/);
+    expect(await signInAs("7", `new.${email}`, employee)).toBe("/");
+    await employee.token();
+    for (const { url } of both) expect((await apiOf(url, token)("GET", "me")).body).toMatchObject({ userId, email: `new.${email}` });
     return Promise.all(both.map(({ url }) => TestClient.connect(url, token)));
   };
   const ofJonas = await signInAtCompany(first, "jonas@acme.example");
@@ -124,6 +136,32 @@ test("people sign in across gateways that started together, and an ended session
   expect(await manage(second, "DELETE")).toBe(204);
   expect((await person().auth("sign-in/sso", { callbackURL: "/", providerId: "main.acme" })).status).toBe(404);
   for (const { closed } of ofMia) expect((await closed).code).toBe(CLOSE_CODES.NOT_AUTHENTICATED);
+
+  // The account outlives its provider, until an operator links it to another user.
+  const accountCommand = (name: string) =>
+    promisify(execFile)(process.execPath, [DIMINUENDO, "operator", name, "new.mia@acme.example"], onHost);
+  const next = await CompanyProvider.start(`${PUBLIC_URL}/auth/sso/callback/main.acme`, {
+    sub: "9",
+    email: "new.mia@acme.example",
+    name: "Mia",
+  });
+  await manage(first, "PUT", { ...CLIENT, issuer: next.issuer, role: "member" });
+  const signInAtNext = async () => (await next.signIn(person(), { providerId: "main.acme" })).headers.get("location");
+  expect(await signInAtNext()).toMatch(/error=ADDRESS_TAKEN/);
+  await accountCommand("unlink");
+  expect(await signInAtNext()).toBe("/");
+  await accountCommand("release");
+
+  // Another owner removes a second operator.
+  const { stdout: link } = await promisify(execFile)(process.execPath, [DIMINUENDO, "operator", "invite"], onHost);
+  const ben = person();
+  await ben.join(link.trim().replace(/.*#/, ""), "ben@example.com");
+  const ofBen = await ben.token();
+  const asOperator = () => Promise.all(both.map(async (gateway) => (await get(gateway, "/api/v1/tenants", ofBen)).status));
+  expect(await asOperator()).toEqual([200, 200]);
+  const removal = { type: "manage_members", action: "remove", userId: (await ben.auth("get-session")).body.user.id };
+  await (await TestClient.connect(first.url, ofPhone)).request(removal, "member_list");
+  expect(await asOperator()).toEqual([403, 403]);
 
   // Failures count for the account, whichever gateway sees them.
   await cluster.query("INSERT INTO identity.failure (email, failed_at) SELECT $1, $2 FROM generate_series(1, 19)", [EMAIL, Date.now()]);

@@ -17,7 +17,14 @@ test("with open sign-up, people join the first tenant once they have confirmed t
   await expect.poll(() => tokenFor(account.email)).toBeDefined();
   const tenants = async () => (await early.auth("tenants", {})).body.tenants;
   expect(await tenants()).toEqual([]);
+  // A stranger must not add what a reset by the owner of the address would leave.
+  const addFactors = async () => [
+    (await early.auth("two-factor/enable", { password: PASSWORD })).status,
+    (await early.auth("passkey/generate-register-options")).status,
+  ];
+  expect(await addFactors()).toEqual([403, 403]);
   expect((await early.auth(`verify-email?token=${tokenFor(account.email)}`)).status).toBe(200);
+  expect(await addFactors()).toEqual([200, 200]);
   // The first owner comes first, also after a restart.
   expect(await tenants()).toEqual([]);
   const link = gateway.ownerToken;

@@ -26,16 +26,12 @@ test("who has allowed a device, cannot sign it in after the password was changed
   expect((await device.auth("device/token", deviceGrant(code.device_code))).status).toBe(400);
 });
 
-test("the first reset by mail takes an account away from whoever created it in somebody's name", async () => {
+test("a reset by mail removes no passkey and no codes, and confirms the address only without them", async () => {
   const { ada, open } = await startWithAccount();
   const database = open();
   const id = database.prepare("SELECT id FROM user").pluck().get();
-  const addFactors = () => {
-    const passkey =
-      "INSERT INTO passkey (id, publicKey, userId, credentialID, counter, deviceType, backedUp) VALUES ('1', '', ?, '1', 0, '', 0)";
-    database.prepare(passkey).run(id);
-    database.prepare("UPDATE user SET twoFactorEnabled = 1").run();
-  };
+  const passkey =
+    "INSERT INTO passkey (id, publicKey, userId, credentialID, counter, deviceType, backedUp) VALUES ('1', '', ?, '1', 0, '', 0)";
   const reset = async (token: string) => {
     const mailed = "INSERT INTO verification (id, identifier, value, expiresAt, createdAt, updatedAt) VALUES (?, ?, ?, ?, ?, ?)";
     const times = [new Date(Date.now() + 60_000), new Date(), new Date()].map((time) => time.toISOString());
@@ -46,11 +42,13 @@ test("the first reset by mail takes an account away from whoever created it in s
       database.prepare("SELECT twoFactorEnabled, emailVerified FROM user").get(),
     ];
   };
-  addFactors();
-  expect(await reset("first")).toEqual([0, { twoFactorEnabled: 0, emailVerified: 1 }]);
-  expect((await ada.signIn(EMAIL, NEW_PASSWORD)).body).toMatchObject({ user: { email: EMAIL } });
-  // From now on, the mailbox alone is not enough.
-  addFactors();
-  expect(await reset("second")).toEqual([1, { twoFactorEnabled: 1, emailVerified: 1 }]);
+  database.prepare(passkey).run(id);
+  expect(await reset("first")).toEqual([1, { twoFactorEnabled: 0, emailVerified: 0 }]);
+  database.exec("DELETE FROM passkey; UPDATE user SET twoFactorEnabled = 1");
+  expect(await reset("second")).toEqual([0, { twoFactorEnabled: 1, emailVerified: 0 }]);
+  expect((await ada.signIn(EMAIL, NEW_PASSWORD)).body).toMatchObject({ twoFactorRedirect: true });
+  expect((await ada.auth("access-token", { tenantId: "main" })).status).toBe(401);
+  database.exec("UPDATE user SET twoFactorEnabled = 0");
+  expect(await reset("third")).toEqual([0, { twoFactorEnabled: 0, emailVerified: 1 }]);
   database.close();
 });

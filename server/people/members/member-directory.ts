@@ -27,8 +27,11 @@ export interface MemberDirectoryOptions {
   index: Pick<MembershipIndex, "add">;
   /** Role for users with a valid token who are not members yet; null rejects them. */
   autoJoinRole: Role | null;
-  /** Whether people join by invitation alone: a valid token admits nobody, not even the first user of a tenant. */
-  isByInvitation?: boolean;
+  /**
+   * Whether people have accounts at the gateway. A valid token then admits nobody, not even the first user of a tenant, and changes no
+   * address: it may be older than the change that `storeEmail` has stored.
+   */
+  hasAccounts?: boolean;
   now: () => number;
   /** Logs a failure that is not reported to any client. */
   warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
@@ -68,8 +71,22 @@ export class MemberDirectory {
    */
   async membership(claims: Claims): Promise<Member> {
     const membership = this.known(claims.tenantId, claims.userId) ?? (await this.#admit(claims));
-    if (claims.email !== "" && claims.email !== membership.email) this.#changeEmail(membership, claims.email);
+    if (!this.#options.hasAccounts && claims.email !== "" && claims.email !== membership.email) {
+      membership.email = claims.email;
+      void this.#writeEmail(claims.tenantId, claims.userId, claims.email);
+    }
     return membership;
+  }
+
+  /** Gives a member an address, and logs a failure to write it. Returns false if they have it already. */
+  async storeEmail(tenantId: string, userId: string, email: string): Promise<boolean> {
+    if ((await this.read(tenantId, userId))?.email === email) return false;
+    await this.#writeEmail(tenantId, userId, email);
+    const key = keyOf(tenantId, userId);
+    if (this.#admitting.has(key)) this.#outdated.add(key);
+    const member = this.known(tenantId, userId);
+    if (member !== undefined) member.email = email;
+    return true;
   }
 
   /** Lists the members of a tenant in the order in which they joined. */
@@ -154,10 +171,10 @@ export class MemberDirectory {
   }
 
   async #readOrJoin({ tenantId, userId, email }: Claims): Promise<MemberRow | undefined> {
-    const { storage, sessions, index, autoJoinRole, isByInvitation = false, now } = this.#options;
+    const { storage, sessions, index, autoJoinRole, hasAccounts = false, now } = this.#options;
     await sessions.openTenant(tenantId);
     const row = await this.read(tenantId, userId);
-    if (row !== undefined || isByInvitation) return row;
+    if (row !== undefined || hasAccounts) return row;
     // The first member may be this user, who has just joined at another gateway.
     if (autoJoinRole === null && (await this.#hasMembers(tenantId))) return this.read(tenantId, userId);
     await index.add(tenantId, userId);
@@ -169,15 +186,12 @@ export class MemberDirectory {
     return (await this.#options.storage.query({ kind: "registry", tenantId }, "SELECT 1 FROM members LIMIT 1", [])).length > 0;
   }
 
-  /** Updates a changed email address. Stores it in the background. */
-  #changeEmail(membership: Member, email: string): void {
-    const { tenantId, userId } = membership;
+  async #writeEmail(tenantId: string, userId: string, email: string): Promise<void> {
     const { storage, now, warn } = this.#options;
-    membership.email = email;
     const statement = { sql: "UPDATE members SET email = ?, updated_at = ? WHERE user_id = ?", params: [email, now(), userId] };
     const subject = `members/${userId}`;
     const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
-    storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
+    await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
       warn(tenantId, "", "failed to store a member's new email", error);
     });
   }

@@ -32,6 +32,8 @@ export async function auth<Answer>(path: string, body?: object): Promise<Answer>
   }
   const answer = (await response.json().catch(() => ({}))) as { code?: string; message?: string; detail?: string };
   if (response.ok) return answer as Answer;
+  // The message refers to a link, and that of the sign-up may have expired.
+  if (answer.code === "EMAIL_NOT_VERIFIED") await auth("send-verification-email", { email: (await signedInUser())?.email });
   throw new AuthError(answer.code ?? "", answer.message ?? answer.detail ?? text.failed);
 }
 

@@ -65,5 +65,7 @@ export function companyProblem(): string | null {
   const error = new URLSearchParams(location.search).get("error");
   if (error === null) return null;
   if (error === "account not linked") return text.notLinked;
+  if (error === "ADDRESS_TAKEN") return text.addressTaken;
+  if (error === "ADDRESS_UNVERIFIED") return text.addressUnverified;
   return error === "FOREIGN_ADDRESS" ? text.foreignAddress : text.companyFailed;
 }

@@ -14,6 +14,9 @@ export const accountText = {
   companyEmail: "Email address at your company",
   noCompany: "No company with this mail domain signs in here. Check the address, or sign in with a password or passkey.",
   notLinked: "There is an account with your address already, which was not confirmed by mail. Sign in with its password or a passkey.",
+  addressTaken: "Your address belongs to an account that is linked to another user at a company. Ask the operator of the gateway.",
+  addressUnverified:
+    "There is an account with your address already, and your company's provider has not verified the address. Sign in with a password or a passkey, or ask your administrator to verify it.",
   foreignAddress: "Your company's provider reports an address outside of the company's mail domains. Ask your administrator.",
   companyFailed: "The sign-in at your company was not completed. Try again.",
   noTenant: "You are signed in, but not a member of any tenant. Ask a colleague for an invitation.",
@@ -91,7 +94,7 @@ export const accountText = {
 
   resetPassword: "Reset your password",
   sendLink: "Send a link",
-  linkSent: "If there is an account with this address, a link is on its way. It works for an hour.",
+  linkSent: "If there is an account with this address, an email is on its way. Its link works for an hour.",
   passwordSet: "Your password was changed. Sign in with the new one.",
 
   verifyEmail: "Confirm your email address",

@@ -1,0 +1,128 @@
+import { randomUUID } from "node:crypto";
+import type { SSOUserResolution, SSOUserResolutionInput } from "@better-auth/sso";
+import type { BetterAuthPlugin } from "better-auth";
+import { endMailedResets } from "./account-recovery.ts";
+import type { Companies } from "./companies.ts";
+import {
+  type CompanySignIn,
+  followsAddress,
+  LINK_ERRORS,
+  type Link,
+  type LinkedAccount,
+  linkError,
+  readVerified,
+} from "./company-links.ts";
+import { type Accounts, type Statement, statement } from "./store/account-store.ts";
+
+/** Links of all accounts, also to providers that are gone. */
+const LINKS = `(
+  SELECT "userId" AS user_id, issuer, "accountId" AS sub, provider FROM account JOIN company ON provider = "providerId"
+  UNION ALL SELECT user_id, issuer, sub, NULL FROM former_link
+) AS links`;
+
+const FOREIGN_ADDRESS = "The provider may only sign in people whose mail domain was confirmed for its tenant.";
+
+/**
+ * Lets the library call `CompanyAccounts.resolve`, which it does only with a database that has transactions. Its own are turned off, and
+ * `resolve` needs none of them: each of its changes is atomic, and is complete without the session that follows.
+ */
+export const allowUserResolution = {
+  id: "allow-user-resolution",
+  init({ adapter }) {
+    if (adapter.options !== undefined) adapter.options.adapterConfig.transaction = (run) => run(adapter);
+  },
+} satisfies BetterAuthPlugin;
+
+/** Finds, links and creates the accounts of people who sign in at their company. */
+export class CompanyAccounts {
+  readonly #accounts: Accounts;
+  readonly #companies: Pick<Companies, "admits">;
+
+  constructor(accounts: Accounts, companies: Pick<Companies, "admits">) {
+    this.#accounts = accounts;
+    this.#companies = companies;
+  }
+
+  /** Decides which account a sign-in opens. */
+  async resolve(input: SSOUserResolutionInput): Promise<SSOUserResolution> {
+    const { providerId: provider, accountKey, providerUser } = input;
+    const email = providerUser.email.toLowerCase();
+    if (!this.#companies.admits(provider, email)) return { action: "reject", code: "FOREIGN_ADDRESS", message: FOREIGN_ADDRESS };
+    const isVerified = input.protocol === "oidc" ? readVerified(email, [input.verifiedIdTokenClaims, input.providerClaims]) : null;
+    const signIn = { provider, issuer: accountKey.issuer, sub: accountKey.accountId, email, isVerified };
+    const attempt = () => this.#attempt(signIn, providerUser.name);
+    return (await attempt()) ?? (await attempt()) ?? { action: "reject", code: "CONFLICT", message: "The account has changed. Try again." };
+  }
+
+  /** Returns null if a concurrent sign-in has created or linked the account first. */
+  async #attempt(signIn: CompanySignIn, name: string): Promise<SSOUserResolution | null> {
+    const { provider, issuer, sub, email } = signIn;
+    const bySubject = `(SELECT user_id FROM ${LINKS} WHERE issuer = ? AND sub = ? ORDER BY coalesce(provider = ?, FALSE) DESC, user_id LIMIT 1)`;
+    const known = await this.#find(`id = ${bySubject}`, issuer, sub, provider);
+    if (known !== null) {
+      await this.#update(signIn, known);
+      return opening(known.id);
+    }
+    const holder = await this.#find("email = ?", email);
+    if (holder === null) return this.#create(signIn, name);
+    // The links were read after the search for the subject.
+    if (holder.links.some((link) => link.issuer === issuer && link.sub === sub)) return null;
+    const code = linkError(signIn, holder);
+    if (code !== null) return { action: "reject", code, message: LINK_ERRORS[code] };
+    const isFree = `NOT EXISTS (SELECT 1 FROM ${LINKS} WHERE user_id = ? AND (provider IS NOT NULL OR sub <> ?))`;
+    const isLinked = await this.#accounts.transact([linking(signIn, holder.id, isFree, holder.id, sub)], holder.id);
+    return isLinked ? opening(holder.id) : null;
+  }
+
+  async #find(condition: string, ...params: string[]): Promise<LinkedAccount | null> {
+    const sql = `SELECT id, email, "emailVerified" AS confirmed FROM "user" WHERE ${condition}`;
+    const [user] = await this.#accounts.query<{ id: string; email: string; confirmed: 0 | 1 }>(sql, ...params);
+    if (user === undefined) return null;
+    const links = await this.#accounts.query<Link>(`SELECT issuer, sub, provider FROM ${LINKS} WHERE user_id = ?`, user.id);
+    return { id: user.id, email: user.email, isConfirmed: user.confirmed === 1, links };
+  }
+
+  async #create(signIn: CompanySignIn, name: string): Promise<SSOUserResolution | null> {
+    const [id, time] = [randomUUID(), new Date().toISOString()];
+    const sql = `INSERT INTO "user" (id, name, email, "emailVerified", "twoFactorEnabled", "createdAt", "updatedAt")
+      VALUES (?, ?, ?, ${confirmation(signIn)}, FALSE, ?, ?) ON CONFLICT DO NOTHING`;
+    const user = { sql, params: [id, name, signIn.email, time, time], isCondition: true };
+    return (await this.#accounts.transact([user, linking(signIn, id)], signIn.email)) ? opening(id) : null;
+  }
+
+  /** Links the account of a known subject to this provider, too, and follows its address. */
+  async #update(signIn: CompanySignIn, account: LinkedAccount): Promise<void> {
+    const { provider, sub, email, isVerified } = signIn;
+    const { id } = account;
+    if (!account.links.some((link) => link.provider === provider && link.sub === sub)) {
+      await this.#accounts.transact([linking(signIn, id)], id);
+    }
+    if (followsAddress(signIn, account)) {
+      const sql = `UPDATE "user" SET email = ?, "emailVerified" = ${confirmation(signIn)}, "updatedAt" = ?
+        WHERE id = ? AND NOT EXISTS (SELECT 1 FROM "user" WHERE email = ?)`;
+      const unaccepted = `INSERT INTO unaccepted_address SELECT "userId" FROM account WHERE "userId" = ? AND password IS NOT NULL
+        ON CONFLICT DO NOTHING`;
+      const change = { sql, params: [email, new Date().toISOString(), id, email], isCondition: true };
+      await this.#accounts.transact([change, statement(unaccepted, id), endMailedResets(id)], email);
+    } else if (isVerified === true && !account.isConfirmed) {
+      await this.#accounts.run('UPDATE "user" SET "emailVerified" = TRUE WHERE id = ? AND email = ?', id, email);
+    }
+  }
+}
+
+function opening(userId: string): SSOUserResolution {
+  return { action: "link", userId, profile: "preserve" };
+}
+
+/** Returns SQL for whether an address is confirmed. If the provider reports nothing, the confirmed mail domain is sufficient. */
+function confirmation({ isVerified }: CompanySignIn): string {
+  return isVerified === false ? "FALSE" : "TRUE";
+}
+
+/** Returns the statement that links an account, if the subject has no link at this provider and a further condition holds. */
+function linking({ provider, sub }: CompanySignIn, userId: string, condition = "TRUE", ...params: string[]): Statement {
+  const time = new Date().toISOString();
+  const sql = `INSERT INTO account (id, "providerId", "accountId", "userId", "createdAt", "updatedAt") SELECT ?, ?, ?, ?, ?, ?
+    WHERE NOT EXISTS (SELECT 1 FROM account WHERE "providerId" = ? AND "accountId" = ?) AND ${condition}`;
+  return { sql, params: [randomUUID(), provider, sub, userId, time, time, provider, sub, ...params], isCondition: true };
+}
