@@ -10,6 +10,7 @@ const seed = Number(process.argv[2] ?? randomInt(10_000, 1_000_000_000));
 const SCRIPTS = [
   ["conformance:all"],
   ["conformance:mutants"],
+  ["verify:agents"],
   ["simulate", "--", "--from", String(seed), "--seeds", "4000"],
   ["simulate:cluster", "--", "--seed", String(seed), "--seeds", "10000"],
   ["conformance:cluster"],

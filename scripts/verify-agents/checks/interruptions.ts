@@ -1,0 +1,63 @@
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
+import type { Turn } from "../../../clients/typescript/src/index.ts";
+import type { Step } from "../model/scripted-model.ts";
+import { completionOf, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
+import type { Checks } from "./check.ts";
+
+/** Runs until the file `released` exists. It holds a lock for as long as it lives. */
+const HELD_SCRIPT = "exec 9>lock; flock 9; touch began; until [ -e released ]; do sleep 0.1; done; touch finished\n";
+const POLL_MS = 50;
+/** Time for guidance to interrupt a command. No event reports that an agent has left a command running. */
+const GUIDANCE_MS = 15_000;
+
+/** Checks of what happens to a running command. */
+export const INTERRUPTION_CHECKS: Checks = {
+  async "guidance lets the running command finish"(session, { model }) {
+    const turn = await beginHeldCommand(session);
+    const before = model.requests.length;
+    await session.joined.steer("Also use PAPAYA");
+    await Promise.race([turn.ended, sleep(GUIDANCE_MS)]);
+    const hasFinished = await releaseCommand(session);
+    const { events } = await completionOf(turn);
+    assert(wasSent({ requests: model.requests.slice(before) }, "PAPAYA"), "The model did not receive the guidance.");
+    assert(hasFinished && !events.some(({ type }) => type === "tool_error"), "The command was cancelled.");
+  },
+
+  async "stop ends the command, and the queued turn runs"(session) {
+    const turn = await beginHeldCommand(session);
+    const queued = await session.begin([{ say: "Queued answer." }]);
+    await session.joined.stop();
+    assert.equal((await turn.ended).type, "turn_stopped");
+    assert.match((await completionOf(queued)).end.finalText, /Queued answer\./);
+    assert(!(await releaseCommand(session)), "The command continued after the stop.");
+  },
+
+  async "a turn outlives kill -9"(session, rig) {
+    const turn = await beginHeldCommand(session, { say: "Survived." });
+    await rig.restart("SIGKILL");
+    assert(await releaseCommand(session), "The command was killed.");
+    assert.match((await completionOf(turn)).end.finalText, /Survived\./);
+  },
+};
+
+/** Starts a turn with a command that runs until it is released, and waits until the command runs. */
+async function beginHeldCommand(session: ScriptedSession, ...laterSteps: Step[]): Promise<Turn> {
+  await writeFile(session.path("held.sh"), HELD_SCRIPT);
+  const turn = await session.begin([{ run: "sh held.sh" }, ...laterSteps]);
+  while (!session.has("began")) {
+    const end = await Promise.race([turn.ended, sleep(POLL_MS)]);
+    assert(end === undefined, `The turn ended before its command began: ${JSON.stringify(end)}`);
+  }
+  return turn;
+}
+
+/** Releases the command and waits until it has exited. Returns false if it had been killed. */
+async function releaseCommand(session: ScriptedSession): Promise<boolean> {
+  await writeFile(session.path("released"), "");
+  await promisify(execFile)("flock", [session.path("lock"), "true"]);
+  return session.has("finished");
+}

@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { USAGE } from "../model/model-api.ts";
+import { wasSent } from "../rig/scripted-session.ts";
+import type { Checks } from "./check.ts";
+
+const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
+/** Prefix of every PNG image in base64. Agents may encode an image again. */
+const PNG_SIGNATURE = "iVBORw0KGgo";
+const SPREADSHEET = {
+  name: "budget.xlsx",
+  mimeType: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+  data: btoa("PK\x03\x04\0\0 cells"),
+};
+
+/** Checks of single turns: answers, tools, usage and attachments. */
+export const TURN_CHECKS: Checks = {
+  async "answers and thinks"(session) {
+    const { end, events } = await session.run([{ think: "pondering", say: "Noted." }]);
+    assert.match(end.finalText, /Noted\./);
+    const thoughts = events.flatMap((event) => (event.type === "thinking.progress" ? event.text : []));
+    assert.match(thoughts.join(""), /pondering/);
+  },
+
+  async "creates a file"(session) {
+    const { events } = await session.run([{ write: session.path("new.txt"), text: "one\n" }]);
+    assert(session.has("new.txt"), `The file is missing: ${events.find((event) => event.type === "tool_error")?.message}`);
+    assert.equal(await readFile(session.path("new.txt"), "utf8"), "one\n");
+  },
+
+  async "edits a file"(session) {
+    const path = session.path("old.txt");
+    await writeFile(path, "one\ntwo\n");
+    const { events } = await session.run([{ read: path }, { edit: path, from: "two", to: "three" }]);
+    assert.equal(await readFile(path, "utf8"), "one\nthree\n");
+    const isReported = events.some((event) => event.type === "file_changed" && event.path === "old.txt");
+    assert(isReported, "The turn has no file_changed.");
+  },
+
+  async "shows the output of a command"(session) {
+    const turn = await session.run([{ run: "echo result | tr a-z A-Z | sed s/$/-42/; exit 3" }]);
+    assert(wasSent(turn, "RESULT-42"), "The command did not run.");
+    assert(JSON.stringify(turn.events).includes("RESULT-42"), "The model has the output, but the session does not.");
+  },
+
+  async "counts the tokens of every request"(session) {
+    const { end } = await session.run([{ run: "true" }, { run: "pwd" }, { say: "Done." }]);
+    assert(end.usage.inputTokens >= 3 * USAGE.input, `The turn counts ${end.usage.inputTokens} of ${3 * USAGE.input} input tokens.`);
+  },
+
+  async "passes an image on"(session) {
+    const turn = await session.run([], { attachments: [{ name: "a.png", mimeType: "image/png", data: PNG }] });
+    assert(wasSent(turn, PNG_SIGNATURE), "The model did not receive the image.");
+  },
+
+  async "a spreadsheet becomes a file that tools can open"(session) {
+    const turn = await session.run([], { attachments: [SPREADSHEET] });
+    const isStored = (await readdir(session.workspace, { recursive: true })).some((path) => path.endsWith(SPREADSHEET.name));
+    assert(isStored, "The spreadsheet is not in the workspace.");
+    assert(wasSent(turn, SPREADSHEET.name), "The model did not receive the name of the spreadsheet.");
+  },
+};

@@ -1,0 +1,31 @@
+import { spawnSync } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../../server/testing/temporary-folder.ts";
+import { parseOptions } from "./options.ts";
+
+const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
+
+test("arguments select agents and checks", () => {
+  expect(parseOptions([]).agents).toEqual(["claude", "codex", "gemini", "opencode"]);
+  expect(parseOptions(["codex", "--only", "image"])).toMatchObject({ agents: ["codex"], checks: ["passes an image on"] });
+  expect(parseOptions(["--short"]).checks).toHaveLength(1);
+});
+
+test.each([
+  [["claud"], "Unknown agent: claud."],
+  [["--only", "nothing of the kind"], 'No check has "nothing of the kind" in its name.'],
+  [["--quick"], "--quick"],
+])("%j is rejected", (args, message) => {
+  expect(() => parseOptions(args)).toThrow(message);
+});
+
+test("without a namespace, the command fails before it installs or starts an agent", async () => {
+  const folder = await temporaryFolder();
+  await writeFile(join(folder, "unshare"), "#!/bin/sh\necho 'Operation not permitted' >&2\nexit 1\n", { mode: 0o755 });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN], { env: { PATH: folder }, encoding: "utf8" });
+  expect([status, stdout]).toEqual([2, ""]);
+  expect(stderr).toContain("Cannot run the agents without a network: Operation not permitted");
+});

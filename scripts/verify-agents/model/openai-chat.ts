@@ -1,0 +1,62 @@
+import { z } from "zod";
+import { type ModelApi, requireResults, USAGE } from "./model-api.ts";
+import { bearerToken, Texts } from "./openai-content.ts";
+
+const Message = z.object({
+  role: z.enum(["system", "developer", "user", "assistant", "tool"]),
+  content: Texts,
+  tool_calls: z
+    .array(z.object({ id: z.string() }))
+    .min(1)
+    .optional(),
+  tool_call_id: z.string().optional(),
+});
+
+const Request = z.object({
+  model: z.string(),
+  stream: z.boolean().default(false),
+  tools: z.array(z.object({ function: z.object({ name: z.string() }) })).default([]),
+  messages: z.array(Message).min(1),
+});
+
+const COUNTS = {
+  prompt_tokens: USAGE.input,
+  prompt_tokens_details: { cached_tokens: USAGE.cached },
+  completion_tokens: USAGE.output,
+  total_tokens: USAGE.input + USAGE.output,
+};
+
+/** OpenAI's chat completions, which OpenCode uses. */
+export const openAiChat: ModelApi = {
+  path: /^\/v1\/chat\/completions$/,
+  keyOf: bearerToken,
+
+  read(body) {
+    const { model, stream, tools, messages } = Request.parse(body);
+    requireResults(
+      messages.flatMap(({ tool_calls = [] }) => tool_calls.map(({ id }) => id)),
+      messages.filter(({ role }) => role === "tool").map(({ tool_call_id }) => tool_call_id),
+    );
+    const userTexts = messages.flatMap(({ role, content }) => (role === "user" ? content : []));
+    return { model, tools: tools.map((tool) => tool.function), userTexts, isStream: stream, wantsJson: false };
+  },
+
+  write({ id, model, thought, text, call }) {
+    const head = { id: `chatcmpl-${id}`, created: 1, model };
+    const tool_calls = call && [
+      { index: 0, id: `call_${id}`, type: "function", function: { name: call.name, arguments: JSON.stringify(call.input) } },
+    ];
+    const finish_reason = call === undefined ? "stop" : "tool_calls";
+    const deltas = [{ role: "assistant" }, thought && { reasoning_content: thought }, text && { content: text }, call && { tool_calls }];
+    const chunks = [
+      ...deltas.filter(Boolean).map((delta) => ({ choices: [{ index: 0, delta, finish_reason: null }] })),
+      { choices: [{ index: 0, delta: {}, finish_reason }] },
+      { choices: [], usage: COUNTS },
+    ];
+    const message = { role: "assistant", content: text ?? null, reasoning_content: thought, tool_calls };
+    return {
+      events: [...chunks.map((chunk) => ({ data: { ...head, object: "chat.completion.chunk", ...chunk } })), { data: "[DONE]" }],
+      whole: { ...head, object: "chat.completion", choices: [{ index: 0, message, finish_reason }], usage: COUNTS },
+    };
+  },
+};

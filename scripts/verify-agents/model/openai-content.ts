@@ -1,0 +1,12 @@
+import type { IncomingHttpHeaders } from "node:http";
+import { z } from "zod";
+
+/** Content of a message in both of OpenAI's APIs, read as the list of its texts. */
+export const Texts = z
+  .union([z.string(), z.array(z.object({ text: z.string().optional() }))])
+  .nullish()
+  .transform((content) => (typeof content === "string" ? [content] : (content ?? []).flatMap(({ text }) => text ?? [])));
+
+export function bearerToken({ authorization }: IncomingHttpHeaders): string | undefined {
+  return /^Bearer (.+)/.exec(authorization ?? "")?.[1];
+}

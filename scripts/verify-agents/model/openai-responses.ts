@@ -1,0 +1,99 @@
+import { z } from "zod";
+import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Tool, USAGE } from "./model-api.ts";
+import { bearerToken, Texts } from "./openai-content.ts";
+
+const SingleTool = z.object({ type: z.string(), name: z.string().optional() });
+const Tools = z.array(SingleTool.extend({ tools: z.array(SingleTool).optional() })).default([]);
+
+const Item = z
+  .object({
+    type: z.string().default("message"),
+    role: z.string().optional(),
+    content: Texts,
+    call_id: z.string().optional(),
+    encrypted_content: z.string().nullish(),
+    tools: Tools,
+  })
+  .refine((item) => item.type !== "reasoning" || (item.encrypted_content ?? SIGNATURE) === SIGNATURE, "Invalid encrypted content");
+
+const Request = z.object({
+  model: z.string(),
+  stream: z.boolean().default(false),
+  tools: Tools,
+  text: z.object({ format: z.object({ type: z.string() }).nullish() }).nullish(),
+  input: z.preprocess((input) => (typeof input === "string" ? [{ role: "user", content: input }] : input), z.array(Item).min(1)),
+});
+
+const COUNTS = {
+  input_tokens: USAGE.input,
+  input_tokens_details: { cached_tokens: USAGE.cached },
+  output_tokens: USAGE.output,
+  output_tokens_details: { reasoning_tokens: 0 },
+  total_tokens: USAGE.input + USAGE.output,
+};
+
+/** OpenAI's Responses API, which Codex uses. */
+export const openAiResponses: ModelApi = {
+  path: /^\/v1\/responses$/,
+  keyOf: bearerToken,
+
+  read(body) {
+    const { model, stream, tools, text, input } = Request.parse(body);
+    const idsOf = (...types: string[]) => input.filter(({ type }) => types.includes(type)).map(({ call_id }) => call_id);
+    requireResults(idsOf("function_call", "custom_tool_call"), idsOf("function_call_output", "custom_tool_call_output"));
+    return {
+      model,
+      tools: flatten([...tools, ...input.flatMap((item) => item.tools)]),
+      userTexts: input.flatMap(({ role, content }) => (role === "user" ? content : [])),
+      isStream: stream,
+      wantsJson: text?.format?.type === "json_schema",
+    };
+  },
+
+  write({ id, model, thought, text, call }) {
+    const events: StreamEvent[] = [];
+    const output: object[] = [];
+    const emit = (type: string, data: object) => events.push({ name: `response.${type}`, data: { type: `response.${type}`, ...data } });
+    const addItem = (item: { id: string; [field: string]: unknown }, empty: object, deltas: Record<string, object> = {}) => {
+      const output_index = output.push(item) - 1;
+      emit("output_item.added", { output_index, item: { ...item, ...empty } });
+      for (const [type, data] of Object.entries(deltas)) emit(type, { output_index, item_id: item.id, ...data });
+      emit("output_item.done", { output_index, item });
+    };
+    const response = { id: `resp_${id}`, object: "response", created_at: 1, model };
+
+    emit("created", { response: { ...response, status: "in_progress", output: [] } });
+    if (thought !== undefined) {
+      addItem(
+        { type: "reasoning", id: `rs_${id}`, summary: [{ type: "summary_text", text: thought }], encrypted_content: SIGNATURE },
+        { summary: [] },
+        {
+          "reasoning_summary_part.added": { summary_index: 0, part: { type: "summary_text", text: "" } },
+          "reasoning_summary_text.delta": { summary_index: 0, delta: thought },
+        },
+      );
+    }
+    if (text !== undefined) {
+      const message = { type: "message", id: `msg_${id}`, role: "assistant", content: [{ type: "output_text", text, annotations: [] }] };
+      addItem(message, { content: [] }, { "output_text.delta": { content_index: 0, delta: text } });
+    }
+    if (call !== undefined) {
+      const item = { id: `fc_${id}`, call_id: `call_${id}`, name: call.name, namespace: call.namespace, status: "completed" };
+      if (typeof call.input === "string") addItem({ ...item, type: "custom_tool_call", input: call.input }, { input: "" });
+      else {
+        const delta = JSON.stringify(call.input);
+        addItem({ ...item, type: "function_call", arguments: delta }, { arguments: "" }, { "function_call_arguments.delta": { delta } });
+      }
+    }
+    const whole = { ...response, status: "completed", output, usage: COUNTS };
+    emit("completed", { response: whole });
+    return { events, whole };
+  },
+};
+
+/** Replaces each namespace by its tools. Built-in tools have a type instead of a name. */
+function flatten(tools: z.infer<typeof Tools>): Tool[] {
+  return tools.flatMap<Tool>(
+    (tool) => tool.tools?.map(({ name, type }) => ({ name: name ?? type, namespace: tool.name })) ?? { name: tool.name ?? tool.type },
+  );
+}

@@ -1,0 +1,102 @@
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+import { z } from "zod";
+import { anthropicMessages } from "./anthropic-messages.ts";
+import { geminiContent } from "./gemini-content.ts";
+import { type Answer, API_KEY, type Prompt, type StreamEvent } from "./model-api.ts";
+import { openAiChat } from "./openai-chat.ts";
+import { openAiResponses } from "./openai-responses.ts";
+import { type Action, toolCallFor } from "./tool-calls.ts";
+
+const APIS = [anthropicMessages, openAiResponses, openAiChat, geminiContent];
+const MARKER = /\[script-(\d+)\]/g;
+
+/** Answer to side requests for JSON: Gemini CLI asks which model to use and who speaks next. */
+const SIDE_JSON = { reasoning: "-", model_choice: "flash", complexity_reasoning: "-", complexity_score: 10, next_speaker: "user" };
+
+/** The model's answer to one request. */
+export type Step = Action | { readonly say: string; readonly think?: string };
+
+/** A request that continued the conversation. */
+export interface ModelRequest {
+  readonly model: string;
+  /** The JSON text. */
+  readonly body: string;
+}
+
+/**
+ * A language model on loopback that follows scripts.
+ *
+ * A request that offers tools receives the next step of the latest script whose marker it contains, and "Done." after the last step.
+ * Side requests, such as those for a title, receive a fixed answer. Like the providers, it rejects a wrong key, a malformed request,
+ * and tool calls without results.
+ */
+export class ScriptedModel {
+  readonly requests: ModelRequest[] = [];
+  readonly #scripts: Step[][] = [];
+  readonly #server = createServer((request, response) => {
+    this.#serve(request, response).catch((error: Error) => {
+      sendError(response, 400, error instanceof z.ZodError ? z.prettifyError(error) : error.message);
+    });
+  });
+  #answers = 0;
+
+  static async start(): Promise<ScriptedModel> {
+    const model = new ScriptedModel();
+    await once(model.#server.listen(0, "127.0.0.1"), "listening");
+    return model;
+  }
+
+  get url(): string {
+    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+  }
+
+  /** Adds a script. Returns the marker that selects it in a prompt. */
+  script(steps: readonly Step[]): string {
+    return `[script-${this.#scripts.push([...steps]) - 1}]`;
+  }
+
+  close(): void {
+    this.#server.close().closeAllConnections();
+  }
+
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const [path = ""] = (request.url ?? "").split("?");
+    const body = await text(request);
+    const api = APIS.find((candidate) => candidate.path.test(path));
+    if (api === undefined || request.method !== "POST") return sendError(response, 404, "Not found.");
+    if (api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
+    const prompt = api.read(JSON.parse(body), path);
+    const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...this.#nextAnswer(prompt, body) });
+    if (prompt.isStream) response.writeHead(200, { "content-type": "text/event-stream" }).end(events.map(encodeEvent).join(""));
+    else sendJson(response, 200, whole);
+  }
+
+  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Pick<Answer, "thought" | "text" | "call"> {
+    if (wantsJson) return { text: JSON.stringify(SIDE_JSON) };
+    if (tools.length === 0) return { text: "A short text" };
+    this.requests.push({ model, body });
+    const latest = Math.max(
+      ...userTexts
+        .join()
+        .matchAll(MARKER)
+        .map(([, number]) => Number(number)),
+    );
+    const step = this.#scripts[latest]?.shift() ?? { say: "Done." };
+    return "say" in step ? { thought: step.think, text: step.say } : { call: toolCallFor(step, tools) };
+  }
+}
+
+function encodeEvent({ name, data }: StreamEvent): string {
+  return `${name === undefined ? "" : `event: ${name}\n`}data: ${typeof data === "string" ? data : JSON.stringify(data)}\n\n`;
+}
+
+function sendError(response: ServerResponse, status: number, message: string): void {
+  sendJson(response, status, { type: "error", error: { type: "invalid_request_error", message } });
+}
+
+function sendJson(response: ServerResponse, status: number, body: unknown): void {
+  response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
+}

@@ -1,0 +1,64 @@
+import type { Tool, ToolCall } from "./model-api.ts";
+
+/** A use of a tool, independent of the agent. Paths are absolute. */
+export type Action =
+  /** Codex runs commands in its sandbox without permission; with `leavesSandbox` it has to ask. */
+  | { readonly run: string; readonly leavesSandbox?: boolean }
+  | { readonly read: string }
+  | { readonly write: string; readonly text: string }
+  | { readonly edit: string; readonly from: string; readonly to: string };
+
+/** Tools that Codex offers to newer models only as functions of its tool `exec`, which runs JavaScript. */
+const CODEX_TOOLS = ["exec_command", "apply_patch"];
+
+/**
+ * Translates an action into a call of a tool that the agent offers.
+ *
+ * @throws Error if the agent offers none
+ */
+export function toolCallFor(action: Action, tools: readonly Tool[]): ToolCall {
+  const exec = tools.find(({ name }) => name === "exec");
+  for (const [name, input] of Object.entries(inputsByTool(action))) {
+    const tool = tools.find((offered) => offered.name === name);
+    if (tool !== undefined) return { ...tool, input };
+    if (exec !== undefined && CODEX_TOOLS.includes(name)) return { ...exec, input: `text(await tools.${name}(${JSON.stringify(input)}));` };
+  }
+  throw new Error(`No tool for ${JSON.stringify(action)}. The agent offers: ${tools.map(({ name }) => name).join(", ")}.`);
+}
+
+/** Returns the inputs of the tools of Claude Code, OpenCode, Gemini CLI and Codex, in this order. */
+function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
+  if ("run" in action) {
+    const input = { command: action.run, description: "Run a command" };
+    const escalation = action.leavesSandbox ? { sandbox_permissions: "require_escalated", justification: "The task needs it" } : {};
+    return { Bash: input, bash: input, run_shell_command: input, exec_command: { cmd: action.run, yield_time_ms: 30_000, ...escalation } };
+  }
+  if ("read" in action) {
+    const { read: path } = action;
+    return { Read: { file_path: path }, read: { filePath: path }, read_file: { file_path: path }, exec_command: { cmd: `cat '${path}'` } };
+  }
+  if ("write" in action) {
+    const { write: path, text: content } = action;
+    return {
+      Write: { file_path: path, content },
+      write: { filePath: path, content },
+      write_file: { file_path: path, content },
+      apply_patch: patch(`*** Add File: ${path}`, prefixLines("+", content)),
+    };
+  }
+  const { edit: path, from, to } = action;
+  return {
+    Edit: { file_path: path, old_string: from, new_string: to },
+    edit: { filePath: path, oldString: from, newString: to },
+    replace: { file_path: path, old_string: from, new_string: to, instruction: "Change it" },
+    apply_patch: patch(`*** Update File: ${path}`, "@@", prefixLines("-", from), prefixLines("+", to)),
+  };
+}
+
+function patch(...lines: string[]): string {
+  return ["*** Begin Patch", ...lines, "*** End Patch", ""].join("\n");
+}
+
+function prefixLines(prefix: string, text: string): string {
+  return text.trimEnd().replace(/^/gm, prefix);
+}

@@ -1,0 +1,68 @@
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { API_KEY } from "../model/model-api.ts";
+import { programPath } from "./programs.ts";
+
+export const AGENT_NAMES = ["claude", "codex", "gemini", "opencode"] as const;
+export type AgentName = (typeof AGENT_NAMES)[number];
+
+/** Configuration that makes an agent use the scripted model. */
+export interface AgentSetup {
+  /** Entry of the agent catalogue, as in docs/agents.md. */
+  readonly entry: Omit<AcpAgent, "runtime">;
+  /** Contents of files by their path in the home folder. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** A mode that asks for permission, if the agent's default mode does not. */
+  readonly askingMode?: string;
+}
+
+/** Setups by agent, for the URL of the model. */
+export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup>> = {
+  claude: (url) => ({
+    entry: {
+      command: programPath(".bin/claude-agent-acp"),
+      passEnv: ["ANTHROPIC_API_KEY"],
+      env: { ANTHROPIC_BASE_URL: url, CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC: "1" },
+    },
+    // The mode `auto` asks the model whether a command is safe, which a script cannot answer.
+    askingMode: "default",
+  }),
+  codex: (url) => ({
+    entry: { command: programPath(".bin/codex-acp"), passEnv: ["OPENAI_API_KEY"], authMethod: "api-key" },
+    files: { ".codex/config.toml": codexConfig(url) },
+    askingMode: "workspace-write",
+  }),
+  gemini: (url) => ({
+    entry: { command: programPath(".bin/gemini"), args: ["--acp"], passEnv: ["GEMINI_API_KEY"], env: { GOOGLE_GEMINI_BASE_URL: url } },
+  }),
+  opencode: (url) => ({
+    entry: {
+      // The package `opencode-ai` only selects this program, in an install script.
+      command: programPath(`opencode-linux-${process.arch}/bin/opencode`),
+      args: ["acp"],
+      env: { OPENCODE_DISABLE_MODELS_FETCH: "1", OPENCODE_DISABLE_AUTOUPDATE: "1" },
+    },
+    files: { ".config/opencode/opencode.json": openCodeConfig(url) },
+  }),
+};
+
+function codexConfig(url: string): string {
+  return `model_provider = "scripted"
+
+[model_providers.scripted]
+name = "scripted"
+base_url = "${url}/v1"
+wire_api = "responses"
+env_key = "OPENAI_API_KEY"
+`;
+}
+
+function openCodeConfig(url: string): string {
+  const model = { limit: { context: 128_000, output: 8000 }, modalities: { input: ["text", "image"], output: ["text"] } };
+  const scripted = {
+    npm: "@ai-sdk/openai-compatible",
+    options: { baseURL: `${url}/v1`, apiKey: API_KEY },
+    models: { small: { name: "small", ...model }, large: { name: "large", ...model } },
+  };
+  const permission = { edit: "ask", bash: "ask" };
+  return JSON.stringify({ model: "scripted/small", enabled_providers: ["scripted"], provider: { scripted }, permission });
+}

@@ -1,0 +1,100 @@
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { DiminuendoClient, RestClient } from "../../../clients/typescript/src/index.ts";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { GatewayProcess } from "../../../server/testing/gateway-process.ts";
+import { API_KEY } from "../model/model-api.ts";
+import { ScriptedModel } from "../model/scripted-model.ts";
+import { AGENTS, type AgentName, type AgentSetup } from "./agents.ts";
+import { isIsolated } from "./isolation.ts";
+import { ScriptedSession } from "./scripted-session.ts";
+
+const WIRETAP = fileURLToPath(new URL("wiretap.ts", import.meta.url));
+const KEYS = { ANTHROPIC_API_KEY: API_KEY, OPENAI_API_KEY: API_KEY, GEMINI_API_KEY: API_KEY };
+/** Time limit of a call. Some wait for an agent to start, or for the gateway to restart, on a busy machine. */
+const CALL_LIMIT_MS = 150_000;
+
+export interface RigOptions {
+  readonly agent: AgentName;
+  /** An empty folder for the gateway's data and the agent's home. */
+  readonly folder: string;
+  /** Records the agent's messages in `messages.log`. */
+  readonly recordsMessages: boolean;
+}
+
+/** A gateway with one real agent, the agent's model, and a client. It runs until its process exits. */
+export class Rig {
+  readonly model: ScriptedModel;
+  readonly gateway: GatewayProcess;
+  readonly client: DiminuendoClient;
+  readonly #agent: AgentName;
+  readonly #setup: AgentSetup;
+
+  private constructor(agent: AgentName, setup: AgentSetup, model: ScriptedModel, gateway: GatewayProcess) {
+    this.#agent = agent;
+    this.#setup = setup;
+    this.model = model;
+    this.gateway = gateway;
+    this.client = new DiminuendoClient({
+      url: gateway.url,
+      requestTimeoutMs: CALL_LIMIT_MS,
+      silenceGraceMs: CALL_LIMIT_MS,
+      reconnect: { maxDelayMs: 500 },
+    });
+  }
+
+  /** @throws Error if this process has a network */
+  static async start({ agent, folder, recordsMessages }: RigOptions): Promise<Rig> {
+    if (!isIsolated()) throw new Error("Real agents must run without a network. Use npm run verify:agents.");
+    const model = await ScriptedModel.start();
+    const setup = AGENTS[agent](model.url);
+    const env = { ...KEYS, SHELL: "/bin/bash", HOME: join(folder, "home"), TMPDIR: join(folder, "tmp") };
+    for (const path of [env.HOME, env.TMPDIR]) await mkdir(path);
+    for (const [path, content] of Object.entries(setup.files ?? {})) {
+      await mkdir(dirname(join(env.HOME, path)), { recursive: true });
+      await writeFile(join(env.HOME, path), content);
+    }
+    const { command, args = [] } = setup.entry;
+    const tapped = recordsMessages ? { command: process.execPath, args: [WIRETAP, join(folder, "messages.log"), command, ...args] } : {};
+    const entry: AcpAgent = { runtime: "acp", ...setup.entry, ...tapped };
+    const agentsFile = join(folder, "agents.json");
+    await writeFile(agentsFile, JSON.stringify({ [agent]: entry }));
+    const gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { ...env, AGENTS_FILE: agentsFile } });
+    const rig = new Rig(agent, setup, model, gateway);
+    await rig.client.connect();
+    return rig;
+  }
+
+  /** Creates a session in which the agent asks for permission. */
+  async createSession(): Promise<ScriptedSession> {
+    const { id } = (await this.client.createSession({ agentType: this.#agent })).session;
+    const session = await this.#join(id);
+    // Checks write files before the first turn, which would create the folder.
+    await mkdir(session.workspace, { recursive: true });
+    if (this.#setup.askingMode !== undefined) await this.client.setMode({ sessionId: id, modeId: this.#setup.askingMode });
+    return session;
+  }
+
+  async fork({ id }: ScriptedSession): Promise<ScriptedSession> {
+    const fork = await new RestClient({ url: this.gateway.url }).sessions.fork({ sessionId: id, body: {} });
+    return this.#join(fork.body.id);
+  }
+
+  /** Deletes all sessions, which ends their agents. */
+  async deleteSessions(): Promise<void> {
+    for (const { id } of (await this.client.listSessions()).sessions) await this.client.deleteSession({ sessionId: id });
+  }
+
+  /** Restarts the gateway, and waits until the client has reconnected. `SIGTERM` also ends the agent; after `SIGKILL` it continues. */
+  async restart(signal: "SIGTERM" | "SIGKILL"): Promise<void> {
+    await this.gateway.end(signal);
+    await this.gateway.restart();
+    await this.client.listSessions();
+  }
+
+  async #join(id: string): Promise<ScriptedSession> {
+    const workspace = join(this.gateway.dataDir, "sessions", id, "workspace");
+    return new ScriptedSession(await this.client.join(id), this.model, workspace);
+  }
+}
