@@ -1,35 +1,37 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { mend, missingOptionals } from "./lockfile.ts";
+import { LOCKFILES, mend, missingOptionals } from "./lockfile.ts";
 
-const text = readFileSync(new URL("../package-lock.json", import.meta.url), "utf8");
+const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
 
 /** A lock file with these packages. */
 function lockfile(packages: Record<string, unknown>): string {
   return `${JSON.stringify({ name: "diminuendo", lockfileVersion: 3, packages }, null, 2)}\n`;
 }
 
-test("the lock file needs no mending: otherwise run npm run lockfile", () => {
+test.each(LOCKFILES)("%s needs no mending: otherwise run npm run lockfile", (path) => {
+  const text = read(path);
   expect(mend(text) === text).toBe(true);
 });
 
-test("the lock file names no registry: whoever installs uses their own", () => {
+test.each(LOCKFILES)("%s names no registry: whoever installs uses their own", (path) => {
+  const text = read(path);
   expect(text).not.toMatch(/"resolved": "https?:/);
   const addresses = [...text.matchAll(/"(https?:\/\/[^"]+\.tgz[^"]*)"/g)].map((match) => match[1]);
   expect(addresses).toEqual([]);
 });
 
-test("the lock file has the optional packages of every platform", () => {
-  expect(missingOptionals(text)).toEqual([]);
+test.each(LOCKFILES)("%s has the optional packages of every platform", (path) => {
+  expect(missingOptionals(read(path))).toEqual([]);
 });
 
 test("a package with prebuilt binaries is not compiled", () => {
-  const { packages } = JSON.parse(text) as { packages: Record<string, { gypfile?: boolean }> };
+  const { packages } = JSON.parse(read("package-lock.json")) as { packages: Record<string, { gypfile?: boolean }> };
   expect(packages["node_modules/better-sqlite3"]?.gypfile).toBe(false);
 });
 
-test("every package that comes from a registry has a checksum", () => {
-  const { packages } = JSON.parse(text) as { packages: Record<string, { integrity?: string; link?: boolean }> };
+test.each(LOCKFILES)("every package in %s that comes from a registry has a checksum", (file) => {
+  const { packages } = JSON.parse(read(file)) as { packages: Record<string, { integrity?: string; link?: boolean }> };
   const installed = Object.entries(packages).filter(([path, { link }]) => path.includes("node_modules/") && !link);
   expect(installed.filter(([, { integrity }]) => !integrity?.startsWith("sha512-")).map(([path]) => path)).toEqual([]);
 });

@@ -2,14 +2,20 @@ import { readFile, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
 /*
- * Corrects package-lock.json after `npm install`, so that `npm ci` works on any machine:
+ * Corrects the lock files after `npm install`, so that `npm ci` works on any machine:
  *
  * - Adds `gypfile: false` to better-sqlite3, which ships its binaries. Without it, npm 10 tries to compile the package, which
  *   requires Python and a compiler.
  * - Removes the addresses of registries, so that each installation uses its own.
  */
 
-const LOCKFILE = fileURLToPath(new URL("../package-lock.json", import.meta.url));
+/** Lock files of the root and of the packages that are installed separately, relative to the root. */
+export const LOCKFILES = [
+  "package-lock.json",
+  "clients/typescript/runtimes/package-lock.json",
+  "conformance/documents/package-lock.json",
+  "scripts/verify-agents/programs/package-lock.json",
+];
 /** Packages with a `binding.gyp` that must not be compiled. */
 const PREBUILT = ["better-sqlite3"];
 
@@ -42,5 +48,9 @@ export function missingOptionals(text: string): string[] {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await writeFile(LOCKFILE, mend(await readFile(LOCKFILE, "utf8")));
+  for (const path of LOCKFILES) {
+    const file = new URL(`../${path}`, import.meta.url);
+    const text = await readFile(file, "utf8");
+    if (mend(text) !== text) await writeFile(file, mend(text));
+  }
 }
