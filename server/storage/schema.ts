@@ -1,5 +1,6 @@
 import { AUTOMATION_TABLES } from "./tables/automations.ts";
 import { JOB_TABLES } from "./tables/jobs.ts";
+import { LOOKUP_TABLES } from "./tables/lookups.ts";
 import { NOTIFICATION_TABLES } from "./tables/notifications.ts";
 import { ROOM_AGENT_TABLES } from "./tables/room-agents.ts";
 import { TENANT_TABLES } from "./tables/tenants.ts";
@@ -391,6 +392,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   [JOB_TABLES, AUTOMATION_TABLES, WEBHOOK_TABLES, NOTIFICATION_TABLES].join("\n"),
   [UPLOAD_TABLES, TRANSFER_TABLES, ROOM_AGENT_TABLES].join("\n"),
   UNCHARGED_TURN_TABLES,
+  LOOKUP_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -5,7 +5,7 @@ import type { SqlValue, Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { isPresent } from "./file-rows.ts";
 
-/** Limits the total size of the files of each tenant. The usage is derived from the rows, so that no kill can make it wrong. */
+/** Limits the total size of the files of each tenant. The usage changes in the transactions of the rows, so that no kill can make it wrong. */
 export class Quota {
   readonly #storage: Storage;
   readonly #now: () => number;
@@ -64,8 +64,10 @@ function usageQuery(now: number): { sql: string; params: SqlValue[] } {
   const [present, ...params] = isPresent(now);
   return {
     sql: `SELECT stored + reservedBytes AS usedBytes, deletedBytes, reservedBytes, files FROM
-      (SELECT coalesce(sum(size), 0) AS stored, coalesce(sum(size) FILTER (WHERE deleted_at IS NOT NULL), 0) AS deletedBytes,
-        count(*) - count(deleted_at) AS files FROM files WHERE is_counted = 1 AND ${present}),
+      (SELECT (SELECT bytes FROM file_totals) + coalesce(sum(size), 0) AS stored,
+        coalesce(sum(size) FILTER (WHERE deleted_at IS NOT NULL), 0) AS deletedBytes,
+        (SELECT files FROM file_totals) + count(*) - count(deleted_at) AS files
+        FROM files INDEXED BY files_temporary WHERE is_counted = 1 AND coalesce(deleted_at, expires_at) IS NOT NULL AND ${present}),
       (SELECT coalesce(sum(size), 0) AS reservedBytes FROM uploads WHERE is_finished = 0 AND expires_at > ?)`,
     params: [...params, now],
   };
