@@ -12,6 +12,8 @@ const COLUMNS = 3;
 const ROWS_AT_ONCE = 32;
 const INSERT_ONE = "INSERT INTO events (seq, type, json) VALUES (?, ?, ?)";
 const INSERT_MANY = `${INSERT_ONE}${", (?, ?, ?)".repeat(ROWS_AT_ONCE - 1)}`;
+/** SQLite uses the index `turns_to_run` only if a query repeats its condition. */
+const QUEUED = "state <> 'ended' AND state = 'queued'";
 /** Types of the events that form the conversation. */
 export const CONVERSATION_TYPES: ReadonlySet<string> = new Set(["turn_started", "steered", "turn_complete", "turn_stopped", "turn_error"]);
 
@@ -158,7 +160,7 @@ function updateQueue(database: OpenDatabase, { order, changed, withdrawn }: Queu
   if (changed !== undefined) {
     database.statement("UPDATE turns SET body = json_set(body, '$.text', ?) WHERE turn_id = ?").run(changed.text, changed.turnId);
   }
-  const places = database.statement("SELECT turn_id, position FROM turns WHERE state = 'queued' ORDER BY position").all() as {
+  const places = database.statement(`SELECT turn_id, position FROM turns WHERE ${QUEUED} ORDER BY position`).all() as {
     turn_id: string;
     position: number;
   }[];
@@ -228,6 +230,6 @@ export function readOpenTurns(database: OpenDatabase): OpenTurns {
 
 /** Counts the queued turns. */
 export function countQueuedTurns(database: OpenDatabase): number {
-  const row = database.statement("SELECT count(*) AS count FROM turns WHERE state = 'queued'").get() as { count: number };
+  const row = database.statement(`SELECT count(*) AS count FROM turns WHERE ${QUEUED}`).get() as { count: number };
   return row.count;
 }

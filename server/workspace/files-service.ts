@@ -46,11 +46,10 @@ export class FilesService implements FilesHandlers<Call> {
     const path = normalizePath(given);
     const entries = await listFolder(this.#workspace(session), path, depth, LIMITS.listedFiles);
     if (session.log.committedSeq === 0 || entries.length === 0) return entries;
-    const prefix = path === "" ? "" : `${path}/`;
     const rows = await this.#query<{ path: string; iteration: number }>(
       session,
-      "SELECT path, iteration FROM files WHERE deleted = 0 AND path >= ? AND substr(path, 1, length(?)) = ?",
-      [prefix, prefix, prefix],
+      "SELECT path, iteration FROM files WHERE deleted = 0 AND path IN (SELECT value FROM json_each(?))",
+      [JSON.stringify(entries.map((entry) => entry.path))],
     );
     const iterations = new Map(rows.map((row) => [row.path, row.iteration]));
     return entries.map((entry) => {

@@ -45,8 +45,9 @@ export class ConversationStore {
 
   /** Lists the conversations whose sessions some entries of the journal are about. */
   changed(after: number, until: number): Promise<Conversation[]> {
+    // The plus keeps SQLite from reading all conversations of the integration.
     const subjects = "SELECT substr(subject, length('sessions/') + 1) FROM journal WHERE sequence > ? AND sequence <= ?";
-    return this.#query<Conversation>(`${SELECT} WHERE integration = ? AND session_id IN (${subjects})`, [this.#integration, after, until]);
+    return this.#query<Conversation>(`${SELECT} WHERE +integration = ? AND session_id IN (${subjects})`, [this.#integration, after, until]);
   }
 
   /** Returns the statement that binds a thread to a new session. It fails if the thread has a session. */

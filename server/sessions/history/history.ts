@@ -26,8 +26,8 @@ export interface LogRange {
   readonly untilSeq: number;
 }
 
-/** Joins the events that form the conversation. */
-export const CONVERSATION = "said JOIN events USING (seq)";
+/** Joins the events that form the conversation. `CROSS` keeps SQLite from reading all events first. */
+export const CONVERSATION = "said CROSS JOIN events USING (seq)";
 /** Excludes the start of turns that the agent has started by itself, which has no text, and turns that were withdrawn. */
 export const HAS_TEXT = `NOT (type = 'turn_started' AND json ->> '$.startedBy' IS NOT NULL)
   AND NOT (type IN ('turn_started', 'turn_stopped') AND json ->> '$.withdrawn' IS NOT NULL)`;
@@ -41,10 +41,11 @@ const NEWEST = `
     sized AS (SELECT seq, sum(bytes) OVER (ORDER BY seq DESC) - bytes AS newer FROM page)
   SELECT json, (SELECT count(*) FROM page) AS found FROM sized JOIN events USING (seq) WHERE newer < ? ORDER BY seq DESC`;
 
-/** Final event of a turn. */
+/** Final event of a turn. Reads nothing for a turn that is queued or running, about which clients ask again and again. */
 const TURN_END = `
   SELECT json FROM ${CONVERSATION}
-  WHERE type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
+  WHERE NOT EXISTS (SELECT 1 FROM turns WHERE turn_id = ? AND state <> 'ended')
+    AND type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
 /** Final event of a turn that was taken back. Reads the whole log. */
 const REWOUND_TURN_END = `
@@ -93,7 +94,7 @@ export function readTakenBack(query: Query): Promise<LogRange[]> {
 
 /** Returns the final event of a turn; null if the turn has not ended. */
 export async function readTurnEnd(query: Query, turnId: string): Promise<TurnEnd | null> {
-  const [found] = await query<{ json: string }>(TURN_END, [turnId]);
+  const [found] = await query<{ json: string }>(TURN_END, [turnId, turnId]);
   const [row] = found === undefined ? await query<{ json: string }>(REWOUND_TURN_END, [turnId, turnId]) : [found];
   return row === undefined ? null : (JSON.parse(row.json) as TurnEnd);
 }

@@ -1,8 +1,8 @@
 import type { RestoreTarget } from "../../workspace/staged-restore.ts";
-import type { Query } from "../history/history.ts";
+import { CONVERSATION, type Query } from "../history/history.ts";
 
 const START = `
-  SELECT seq FROM said JOIN events USING (seq) WHERE type = 'turn_started' AND json ->> '$.turnId' = ?`;
+  SELECT seq FROM ${CONVERSATION} WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
 /**
  * Files that differ from their state at an event. That is the state after the last change up to the event, or the baseline of the first
