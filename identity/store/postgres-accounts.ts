@@ -1,4 +1,5 @@
 import pg from "pg";
+import { PostgresClient } from "../../server/foundation/postgres-client.ts";
 import type { Accounts, Statement } from "./account-store.ts";
 import { SCHEMA } from "./postgres-tables.ts";
 
@@ -28,6 +29,7 @@ export class PostgresAccounts implements Accounts {
   /** Does not connect before the first call. */
   constructor(url: string) {
     this.#pool = new pg.Pool({
+      Client: PostgresClient,
       connectionString: url,
       application_name: "diminuendo identity",
       max: CONNECTIONS,

@@ -1,8 +1,10 @@
+import { resolve } from "node:path";
+import { withPasswordFile } from "../foundation/password-file.ts";
 import type { Env } from "./variables.ts";
 
 /** Configuration of a gateway that is one of several. */
 export interface ClusterConfig {
-  /** Connection URL of PostgreSQL. */
+  /** Connection URL of PostgreSQL, for `PostgresClient`. It includes `DATABASE_PASSWORD_FILE`. */
   readonly databaseUrl: string;
   /** Folder that all gateways share. */
   readonly filesDir: string;
@@ -18,7 +20,8 @@ export interface ClusterConfig {
 
 const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"];
 /** Default of `PEER_KEY` in dev mode. */
-export const DEV_KEY = "dev";
+export const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
+const DEV_KEY = "dev";
 const SHORTEST_KEY = 32;
 const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
 
@@ -27,10 +30,14 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
   const ofValues: string[] = [];
   const values = VARIABLES.map((name) => plain(env, name, ofValues));
   const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
+  const passwordFile = plain(env, "DATABASE_PASSWORD_FILE", ofValues);
   if (!env["DATABASE_URL"]) return null;
   problems.push(...ofValues);
   const mistake = mistakeIn(DATABASE_URL);
   if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
+  else if (passwordFile && HAS_PASSWORD.test(DATABASE_URL)) {
+    problems.push("DATABASE_PASSWORD_FILE: must not be set while DATABASE_URL has a password. Remove the password from the URL.");
+  }
   if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
   const peerKey = PEER_KEY || DEV_KEY;
   if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
@@ -51,7 +58,8 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
     problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
   }
   const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
-  return { databaseUrl: DATABASE_URL, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+  const databaseUrl = passwordFile ? withPasswordFile(DATABASE_URL, resolve(passwordFile)) : DATABASE_URL;
+  return { databaseUrl, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
 }
 
 /** Reads a variable without the blanks around it. Rejects quotes and comments, which `docker run --env-file` and `kubectl` pass on. */

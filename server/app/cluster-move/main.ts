@@ -7,12 +7,12 @@ import { EXIT_CONFIG, EXIT_FAILURE } from "../bootstrap.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const isImport = process.argv[2] === "import";
-const { DATA_DIR, DATABASE_URL, FILES_DIR } = withoutLineEnds(process.env);
+const { DATA_DIR, DATABASE_URL, DATABASE_PASSWORD_FILE, FILES_DIR } = withoutLineEnds(process.env);
 const dataDir = DATA_DIR || "./data";
 const report = (line: string) => void process.stderr.write(`${line}\n`);
 const problems: string[] = [];
 // A move talks to no other gateway, so it needs none of the other variables.
-const config = readCluster({ DATABASE_URL, FILES_DIR }, { devMode: true, host: "" }, problems);
+const config = readCluster({ DATABASE_URL, DATABASE_PASSWORD_FILE, FILES_DIR }, { devMode: true, host: "" }, problems);
 if (config === null || problems.length > 0) {
   report(config === null ? "Set DATABASE_URL and FILES_DIR as for the gateways of the cluster." : problems.join("\n"));
   process.exitCode = EXIT_CONFIG;

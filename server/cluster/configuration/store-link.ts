@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ConnectionError, OutcomeUnknownError } from "#concordance-client";
 import type { ConnectionState } from "../../configuration/store-connection.ts";
 import { startTimeLimit } from "../../configuration/time-limit.ts";
+import { ConnectError } from "../../foundation/postgres-client.ts";
 
 export interface StoreLinkOptions {
   /** Runs a statement once. */
@@ -20,8 +21,8 @@ interface Limit {
 const LATE = "The database did not answer in time.";
 /** Delay before a statement is sent again, in ms. */
 const PAUSE_MS = 100;
-/** Errors which prove that a statement had no effect: it was not sent, or the server does not accept writes at present. */
-const NOT_APPLIED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|57P03|53300|25006)$/;
+/** SQLSTATE of a write to a standby. */
+const READ_ONLY = "25006";
 
 /** Runs the statements of the configuration store within a time limit. Each returns one row with a JSON column `result`. */
 export class StoreLink {
@@ -51,7 +52,8 @@ export class StoreLink {
         try {
           return await this.#attempt<Result>(sql, params, limit);
         } catch (error) {
-          if (!NOT_APPLIED.test(String((error as { code?: unknown }).code))) throw new OutcomeUnknownError("a write", error as Error);
+          const hadNoEffect = error instanceof ConnectError || (error as { code?: unknown }).code === READ_ONLY;
+          if (!hadNoEffect) throw new OutcomeUnknownError("a write", error as Error);
           await delay(PAUSE_MS);
           if (limit.isOver) throw new ConnectionError("The database did not accept the write in time.", { cause: error });
         }

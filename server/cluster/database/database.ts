@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { LeftClusterError, StorageError } from "../../../log/storage-error.ts";
+import { ConnectError, PostgresClient } from "../../foundation/postgres-client.ts";
 
 /** A statement that is prepared once for each connection. */
 export interface Prepared {
@@ -50,9 +51,18 @@ const SETTINGS = `
 const TYPES = new pg.TypeOverrides();
 TYPES.setTypeParser(pg.types.builtins.INT8, Number);
 
-/** Whether a statement that failed may succeed later. It may also have taken effect. */
+/**
+ * Whether a statement that failed may succeed later. It may also have taken effect. Every `ConnectError` passes, whatever its reason: a
+ * password, a role or a certificate can be put right while the gateway waits.
+ */
 function isPassing(error: unknown): boolean {
   return error instanceof pg.DatabaseError ? PASSING.test(error.code ?? "") : !(error instanceof StorageError);
+}
+
+/** Whether the open connections are suspect after an error. They still work when only new ones are rejected. */
+function spoilsPool(error: unknown): boolean {
+  if (error instanceof ConnectError) return error.source === "network";
+  return !(error instanceof pg.DatabaseError) || error.code === "25006";
 }
 
 /** Whether a statement has violated a unique constraint of this name. */
@@ -87,7 +97,7 @@ export class Database {
     try {
       return (await pool.query(configOf(sql, params, answerMs))).rows as Row[];
     } catch (error) {
-      if (!(error instanceof pg.DatabaseError) || error.code === "25006") this.#replace(pool);
+      if (spoilsPool(error)) this.#replace(pool);
       throw error;
     }
   }
@@ -111,8 +121,8 @@ export class Database {
         if (this.#closing.signal.aborted) throw leftCluster();
         if (!isPassing(error)) throw error;
         this.#setAway(error);
+        if (performance.now() > deadline) throw Object.assign(new StorageError("away", "PostgreSQL does not answer."), { cause: error });
       }
-      if (performance.now() > deadline) throw new StorageError("away", "PostgreSQL does not answer.");
       if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, LONGEST_ANSWER_MS);
       await sleep(Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS));
     }
@@ -140,7 +150,7 @@ export class Database {
   listen(channel: string, listener: (payload: string | null) => void): void {
     const { signal } = this.#closing;
     const connect = async () => {
-      const client = new pg.Client(this.#connection);
+      const client = new PostgresClient(this.#connection);
       const lost = Promise.withResolvers<unknown>();
       client.on("error", lost.resolve).on("end", () => lost.resolve(null));
       client.on("notification", ({ payload = "" }) => listener(payload));
@@ -179,7 +189,8 @@ export class Database {
 
   #newPool(): pg.Pool {
     const onConnect = (client: pg.ClientBase) => client.query(configOf(SETTINGS, [], CONNECT_MS));
-    const pool = new pg.Pool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000, onConnect });
+    const max = this.#options.connections;
+    const pool = new pg.Pool({ ...this.#connection, Client: PostgresClient, max, idleTimeoutMillis: 60_000, onConnect });
     // The pool drops a connection that has failed, and its statement is rejected.
     pool.on("error", () => undefined);
     pool.on("connect", (client) => client.on("error", () => undefined));

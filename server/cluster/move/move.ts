@@ -1,8 +1,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { StorageError } from "../../../log/storage-error.ts";
+import { ConnectError } from "../../foundation/postgres-client.ts";
 import type { DatabasePool } from "../../storage/database-pool.ts";
 import type { Layout } from "../../storage/layout.ts";
 import { Database, type Query } from "../database/database.ts";
+import { explainFailure } from "../database/explain-failure.ts";
 import { migrate } from "../database/schema.ts";
 import { checkFilesFolder } from "../files-folder.ts";
 
@@ -40,6 +42,8 @@ export async function inMove<T>({ databaseUrl, filesDir }: MoveOptions, move: (q
   try {
     await migrate(database);
     return await database.transaction(locked, { answerMs: STATEMENT_MS });
+  } catch (error) {
+    throw error instanceof ConnectError ? new StorageError("away", explainFailure(error, databaseUrl)) : error;
   } finally {
     database.close();
   }

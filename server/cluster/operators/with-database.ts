@@ -1,6 +1,7 @@
 import { StorageError } from "../../../log/storage-error.ts";
 import type { ClusterConfig } from "../../config/cluster.ts";
 import { Database, type Query } from "../database/database.ts";
+import { explainFailure } from "../database/explain-failure.ts";
 
 const UNDEFINED_TABLE = "42P01";
 
@@ -11,7 +12,7 @@ const UNDEFINED_TABLE = "42P01";
  */
 export async function withDatabase<T>({ databaseUrl }: Pick<ClusterConfig, "databaseUrl">, run: (query: Query) => Promise<T>): Promise<T> {
   const database = new Database({ url: databaseUrl, name: "diminuendo command", connections: 1 });
-  const query: Query = (sql, params) => database.once<never>(sql, params).catch(explained);
+  const query: Query = (sql, params) => database.once<never>(sql, params).catch((error: Error) => explained(error, databaseUrl));
   try {
     return await run(query);
   } finally {
@@ -19,7 +20,7 @@ export async function withDatabase<T>({ databaseUrl }: Pick<ClusterConfig, "data
   }
 }
 
-function explained({ code, message }: NodeJS.ErrnoException): never {
-  if (code === UNDEFINED_TABLE) throw new StorageError("failed", "No gateway has used this database. Check DATABASE_URL.");
-  throw new StorageError("away", `PostgreSQL cannot be used: ${message || code}. Check DATABASE_URL.`);
+function explained(error: NodeJS.ErrnoException, databaseUrl: string): never {
+  if (error.code === UNDEFINED_TABLE) throw new StorageError("failed", "No gateway has used this database. Check DATABASE_URL.");
+  throw new StorageError("away", explainFailure(error, databaseUrl));
 }
