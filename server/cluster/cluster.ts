@@ -10,6 +10,7 @@ import type { SessionDirectory } from "../sessions/session-directory.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import { nullIfMissing } from "../workspace/workspace-path.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
+import { FailureCheck } from "./changes/failure-check.ts";
 import { Snapshots } from "./changes/snapshots.ts";
 import { Adoption } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
@@ -49,6 +50,8 @@ export interface ClusterParts {
 const JOINED = "joined";
 /** Interval of looks for claims that an earlier attempt has not adopted, in ms. */
 const ADOPT_MS = 5000;
+/** Interval of checks of the local copies, in ms. Each is also checked before it is used. */
+const CHECK_COPIES_MS = 2000;
 const TIDY_MS = 60_000;
 /** Time after which the unused copy of a session is removed, in ms. */
 const UNUSED_COPY_MS = 3_600_000;
@@ -73,6 +76,7 @@ export class Cluster implements Gateways {
   readonly hosts: GuardedHosts;
   readonly #parts: ClusterParts;
   readonly #calls: PeerCalls;
+  readonly #failures: FailureCheck;
   readonly #snapshots: Snapshots;
   readonly #counters: Counters;
   readonly #locks = new SerialQueue();
@@ -85,7 +89,7 @@ export class Cluster implements Gateways {
 
   constructor(parts: ClusterParts) {
     const { id, database, fence, membership, peerServer, storage, log } = parts;
-    const { changes, copies, local } = storage;
+    const { changes, copies } = storage;
     this.#parts = parts;
     this.id = id;
     this.config = parts.config;
@@ -101,7 +105,8 @@ export class Cluster implements Gateways {
     this.adoption = new Adoption(database, this.claims, () => storage.disk.hasRoom(), log);
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
-    this.#snapshots = new Snapshots({ database, changes, copies, local });
+    this.#failures = new FailureCheck(this);
+    this.#snapshots = new Snapshots({ database, changes, copies, checkFailures: () => this.#failures.run() });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
     membership.neededPosition = () => changes.neededPosition;
     membership.onConfirmed(() => changes.poll());
@@ -123,6 +128,8 @@ export class Cluster implements Gateways {
     askOthersWhileSilent(this);
     watchDisk(this);
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
+    this.every(CHECK_COPIES_MS, "checking the local copies failed", () => this.storage.verifyCopies());
+    this.every(CHECK_COPIES_MS, "comparing failed transactions failed", () => this.#failures.run());
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
     void this.adoption.start();

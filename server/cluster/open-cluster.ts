@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { StorageError } from "../../log/storage-error.ts";
 import type { ClusterConfig } from "../config/cluster.ts";
+import { ConnectError } from "../foundation/postgres-client.ts";
 import type { Logger } from "../observability/logger.ts";
 import { OWN_SCHEMA } from "../storage/database-pool.ts";
 import { lockFolder } from "../storage/folder-lock.ts";
@@ -11,10 +12,12 @@ import { Layout } from "../storage/layout.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import { startStorage } from "../storage/start-storage.ts";
 import type { FaultListener } from "../storage/thread-client.ts";
+import type { LoadedSnapshot } from "./changes/copies.ts";
 import { migrateCopies } from "./changes/migrate-copies.ts";
-import { loadSnapshot } from "./changes/snapshots.ts";
+import { asStorageError, loadSnapshot } from "./changes/snapshots.ts";
 import { Cluster } from "./cluster.ts";
 import { Database } from "./database/database.ts";
+import { explainFailure } from "./database/explain-failure.ts";
 import { migrate } from "./database/schema.ts";
 import { Fence } from "./fence.ts";
 import { checkFilesFolder } from "./files-folder.ts";
@@ -35,13 +38,15 @@ export interface OpenClusterOptions {
 const CONNECTIONS = 8;
 /** Time for which a gateway that starts waits for PostgreSQL, in ms. */
 const START_MS = 30_000;
-/** Messages of the driver about a missing password and about TLS. They are not worth waiting for. */
-const MISTAKE = /^SASL: |does not support SSL|certificate/;
+/** Messages of the driver about a missing password and about TLS. */
+const DRIVER_MISTAKE = /^SASL: |does not support SSL|certificate/;
+/** SQLSTATEs of a server that rejects the role or its password, lacks the database, or denies access to it. */
+const SERVER_MISTAKE = /^(28|3D|42)/;
 
 /**
  * Joins the cluster, and builds the local copies of its databases.
  *
- * @throws StorageError if a folder cannot be used, or PostgreSQL does not answer; an error of PostgreSQL if it rejects the gateway
+ * @throws StorageError if a folder cannot be used, if PostgreSQL does not answer or rejects the gateway, or if the copies cannot be built
  */
 export async function openCluster({ config, dataDir, version, log, onFault }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
@@ -49,16 +54,21 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
   const onAway = (error: unknown) => (error === null ? log.info("PostgreSQL answers again") : log.error({ error }, "PostgreSQL is away"));
   /** Undoes the steps so far, last first. */
   const undo: (() => unknown)[] = [];
+  const fence = new Fence();
+  /** Work that fails because the fence has closed does not know why. */
+  let fenced: StorageError | undefined;
+  fence.onClose((reason, cause) => {
+    fenced = Object.assign(new StorageError("failed", `The gateway cannot join its cluster: ${reason}`), { cause });
+  });
   try {
     const unlock = lockFolder(dataDir);
     undo.push(unlock);
     const database = new Database({ url: databaseUrl, name: connectionName(id), connections: CONNECTIONS, onAway });
     undo.push(() => database.close());
-    await database.persist(() => migrate(database).catch(withMistake), START_MS);
+    await database.persist(() => migrate(database).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
     await checkFilesFolder(database.query, filesDir);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
-    const fence = new Fence();
     const membership = new Membership({ self: { id, address: peerServer.address }, version, databaseUrl, takeoverMs, fence, log });
     undo.push(() => membership.leave());
     // From now on, no change that this gateway needs is removed.
@@ -68,25 +78,40 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     undo.push(() => inheritance.hosts.end());
 
     const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id } });
-    await removeTree(layout.root);
-    await mkdir(layout.root, { recursive: true });
-    const snapshot = await database.transaction((query) => loadSnapshot(query, layout), { mode: "ISOLATION LEVEL REPEATABLE READ" });
+    const snapshot = await database.persist(() => loadAgain(database, layout), START_MS);
     const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault });
     const storage = new SharedStorage(parts, { id, database, fence, log });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());
-    await storage.copies.restore(snapshot.state ?? storage.copies.state);
+    await storage.copies.restore(snapshot);
     await storage.changes.follow(snapshot.number);
     await migrateCopies(storage, OWN_SCHEMA);
+    if (fenced !== undefined) throw fenced;
     return new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, log });
   } catch (error) {
-    for (const step of undo.reverse()) await step();
-    throw error;
+    const cause = fenced ?? error;
+    for (const step of undo.reverse()) {
+      try {
+        await step();
+      } catch (error) {
+        log.warn({ error }, "undoing a step of the start failed");
+      }
+    }
+    throw cause;
   }
 }
 
-function withMistake(error: Error): never {
-  throw MISTAKE.test(error.message)
-    ? new StorageError("failed", `PostgreSQL cannot be used: ${error.message}. Check DATABASE_URL.`)
-    : error;
+/** Replaces whatever the folder of the copies has by the last snapshot. */
+async function loadAgain(database: Database, layout: Layout): Promise<LoadedSnapshot> {
+  await removeTree(layout.root).catch(asStorageError);
+  await mkdir(layout.root, { recursive: true }).catch(asStorageError);
+  return database.transaction((query) => loadSnapshot(query, layout), { mode: "ISOLATION LEVEL REPEATABLE READ" });
+}
+
+/** Ends the wait for the first connection if the settings are wrong. Once a gateway has connected, it waits for these errors, too. */
+function withMistake(error: Error, databaseUrl: string): never {
+  if (!(error instanceof ConnectError)) throw error;
+  const { source, code = "", message } = error;
+  const isMistake = source === "settings" || (source === "server" ? SERVER_MISTAKE.test(code) : DRIVER_MISTAKE.test(message));
+  throw isMistake ? new StorageError("failed", explainFailure(error, databaseUrl)) : error;
 }

@@ -1,14 +1,15 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { encodeBatch, type SectionDraft } from "../../log/journal-format.ts";
+import { StorageError } from "../../log/storage-error.ts";
 import type { Logger } from "../observability/logger.ts";
+import { isDamage } from "../storage/copy-watch.ts";
 import type { DatabaseName } from "../storage/database-pool.ts";
 import { removeTree } from "../storage/remove-tree.ts";
 import type { JournalScope, SqlValue, Statement } from "../storage/requests.ts";
 import type { StorageParts } from "../storage/start-storage.ts";
 import { Storage } from "../storage/storage.ts";
 import { ChangeLog } from "./changes/change-log.ts";
-import { Copies } from "./changes/copies.ts";
+import { Copies, databaseOf, tenantOf } from "./changes/copies.ts";
 import type { Database } from "./database/database.ts";
 import { LocalDisk } from "./disk/local-disk.ts";
 import { MemoryCopies } from "./disk/memory-copies.ts";
@@ -34,6 +35,12 @@ export class SharedStorage extends Storage {
 
   constructor(parts: StorageParts, { id, database, fence, log }: SharedStorageOptions) {
     super(parts);
+    for (const thread of [parts.writer, parts.reader]) {
+      // The next start builds all copies again.
+      thread.onError = (error) => {
+        if (isDamage(error)) fence.close("a local copy is missing or damaged", new StorageError(error.failure, error.message));
+      };
+    }
     this.#memory = new MemoryCopies({
       layout: this.layout,
       write: (call, request) => this.write(call, request),
@@ -82,7 +89,8 @@ export class SharedStorage extends Storage {
 
   override transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {
     // Without statements, a transaction only creates or migrates the database.
-    if (!this.#isShared(database) || (statements.length === 0 && this.#exists(database))) return super.transact(database, statements);
+    if (!this.#isShared(database) || (statements.length === 0 && this.copies.tenantIds.has(tenantOf(database))))
+      return super.transact(database, statements);
     return this.changes.append({ kind: "change", change: { database, statements } });
   }
 
@@ -92,8 +100,22 @@ export class SharedStorage extends Storage {
   }
 
   override async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
-    if (this.#isShared(database)) await this.changes.sync();
+    await Promise.all([this.write("verify", { databases: [database] }), this.#isShared(database) && this.changes.sync()]);
     return this.#queryCopy(database, sql, params);
+  }
+
+  /** Answers from the log of changes, so that a lost file does not make its tenant appear unused. */
+  override hasRegistry(tenantId: string): boolean {
+    return tenantId !== "" && this.copies.tenantIds.has(tenantId);
+  }
+
+  override async registries(): Promise<string[]> {
+    return [...this.copies.tenantIds].filter((tenantId) => this.hasRegistry(tenantId)).sort();
+  }
+
+  /** Checks that no other program has removed or changed the copy of the platform or of a registry. The gateway leaves if one has. */
+  async verifyCopies(): Promise<void> {
+    await this.write("verify", { databases: [...this.copies.tenantIds].map(databaseOf) });
   }
 
   override async check(stalled: boolean): Promise<void> {
@@ -115,18 +137,13 @@ export class SharedStorage extends Storage {
     return (database.kind === "registry" || database.kind === "platform") && !this.isSealed(database);
   }
 
-  #exists(database: DatabaseName): boolean {
-    return existsSync("tenantId" in database ? this.layout.registry(database.tenantId) : this.layout.platform);
-  }
-
   async #dropTenant(tenantId: string): Promise<void> {
     this.seal(tenantId);
     await this.#memory.drop(tenantId);
     await this.logs.removeCopiesOf(tenantId);
-    await this.releaseAll([
-      { kind: "registry", tenantId },
-      { kind: "rooms", tenantId },
-    ]);
+    const databases = (["registry", "rooms"] as const).map((kind) => ({ kind, tenantId }));
+    await this.releaseAll(databases);
+    await this.write("remove", { databases });
     await removeTree(this.layout.tenant(tenantId));
   }
 }

@@ -1,7 +1,7 @@
 import { closeSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import Database from "better-sqlite3";
-import { StorageError } from "../../log/storage-error.ts";
+import { StorageError, toStorageError } from "../../log/storage-error.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { OpenDatabase } from "./open-database.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
@@ -26,7 +26,7 @@ const LOG_BYTES: Readonly<Record<DatabaseKind, number>> = {
   session: 64 * 1024 * 1024,
 };
 /** Size to which the file of a write-ahead log shrinks with the first commit after a checkpoint. */
-const EMPTY_LOG_BYTES = 256 * 1024;
+export const EMPTY_LOG_BYTES = 256 * 1024;
 
 /** Creates the database of a session in memory, because the disk is full. */
 export function openInMemory(path: string): OpenDatabase {
@@ -37,13 +37,34 @@ export function openInMemory(path: string): OpenDatabase {
 
 /** Opens a copy of a database in memory, for reading and writing. @param content null for an empty one */
 export function openCopyInMemory(path: string, content: Uint8Array | null, migrations: readonly string[]): OpenDatabase {
-  const bytes = Buffer.from(content ?? emptyDatabase(migrations));
-  for (const offset of FORMAT_VERSIONS) bytes[offset] = WITHOUT_WAL;
-  const database = new Database(bytes);
+  const database = fromContent(content ?? emptyDatabase(migrations));
   database.pragma("foreign_keys = ON");
   keepTemporaryInMemory(database);
   addFunctions(database);
   return new OpenDatabase(path, database);
+}
+
+/** Runs SQLite's `quick_check` on a file that is closed, or on the content of one. Returns the first problem; null if there is none. */
+export function findDamage(source: string | Uint8Array): string | null {
+  let database: Database.Database | undefined;
+  try {
+    database = typeof source === "string" ? new Database(source, { fileMustExist: true }) : fromContent(source);
+    const result = String(database.pragma("quick_check(1)", { simple: true }));
+    // The first line may be a heading with the name of the schema.
+    return result === "ok" ? null : (result.split("\n").at(-1) ?? result);
+  } catch (error) {
+    const { failure, message } = toStorageError(error);
+    if (failure !== "corrupt") throw error;
+    return message;
+  } finally {
+    database?.close();
+  }
+}
+
+function fromContent(content: Uint8Array): Database.Database {
+  const bytes = Buffer.from(content);
+  for (const offset of FORMAT_VERSIONS) bytes[offset] = WITHOUT_WAL;
+  return new Database(bytes);
 }
 
 /**

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from "node:fs";
-import { MIGRATIONS, openForReading, openForWriting } from "./database-files.ts";
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { CopyWatch } from "./copy-watch.ts";
+import { findDamage, MIGRATIONS, openForReading, openForWriting } from "./database-files.ts";
 import type { Layout } from "./layout.ts";
 import type { OpenDatabase } from "./open-database.ts";
 
@@ -31,10 +32,13 @@ export class DatabasePool {
   readonly #open = new Map<string, OpenDatabase>();
   /** Tenants whose journals have new entries that were not announced yet. */
   readonly recorded = new Set<string>();
+  /** Null unless this pool writes the copies of a cluster. */
+  readonly #watch: CopyWatch | null;
   #migrations = MIGRATIONS;
 
   constructor(options: PoolOptions) {
     this.#options = options;
+    this.#watch = options.layout.hasCopies && !options.readonly ? new CopyWatch() : null;
   }
 
   /** Maximum number of open databases. */
@@ -51,7 +55,8 @@ export class DatabasePool {
   useSchema(steps: SchemaSteps): void {
     this.#migrations = { ...MIGRATIONS, ...steps };
     for (const name of this.#platformAndRegistries()) {
-      this.release(name);
+      this.verify(name);
+      this.#forget(pathOf(this.#options.layout, name));
       this.find(name);
     }
   }
@@ -64,7 +69,7 @@ export class DatabasePool {
       try {
         database?.runAndRollBack(() => database.execute(missing.join("\n;")));
       } catch (error) {
-        return `${name.kind === "platform" ? "platform.db" : `the registry of the tenant ${name.tenantId}`}: ${(error as Error).message}`;
+        return `${labelOf(name)}: ${(error as Error).message}`;
       }
     }
     return null;
@@ -73,10 +78,12 @@ export class DatabasePool {
   /**
    * Opens a database. A writable pool creates it if it is missing, and migrates its schema.
    *
-   * @throws StorageError `corrupt` if the file is empty or was written by a newer version of this program
+   * @throws StorageError `corrupt` if the file is empty or was written by a newer version of this program, or if it is a copy that
+   * fails `verify`
    */
   get(name: DatabaseName): OpenDatabase {
     const path = pathOf(this.#options.layout, name);
+    this.#watch?.verify(path);
     const known = this.#open.get(path);
     if (known !== undefined) {
       this.#open.delete(path);
@@ -85,21 +92,44 @@ export class DatabasePool {
     }
     const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind, this.#migrations[name.kind]);
     this.#open.set(path, opened);
-    if (this.#open.size > this.#options.capacity) this.#closeOldest();
+    const watch = this.#watch;
+    if (watch !== null) {
+      watch.opened(path, labelOf(name));
+      opened.aroundCheckpoint = (run) => watch.checkpoint(path, run);
+    }
+    if (this.#open.size > this.#options.capacity) this.#closeOldest(path);
     return opened;
   }
 
   /** Opens a database like `get`, but never creates it. Returns undefined if it is missing. */
   find(name: DatabaseName): OpenDatabase | undefined {
     const path = pathOf(this.#options.layout, name);
-    return this.#open.has(path) || existsSync(path) ? this.get(name) : undefined;
+    return this.#open.has(path) || this.#watch?.has(path) || existsSync(path) ? this.get(name) : undefined;
   }
 
-  /** Closes a database if it is open. */
-  release(name: DatabaseName): void {
+  /** See `WriterCalls.adopt`. */
+  adopt(name: DatabaseName): string | null {
     const path = pathOf(this.#options.layout, name);
-    this.#open.get(path)?.close();
-    this.#open.delete(path);
+    const damage = findDamage(path);
+    this.#watch?.add(path, labelOf(name));
+    return damage;
+  }
+
+  /** In a cluster: checks that a copy is as this pool has left it, without opening it. @throws StorageError `corrupt` */
+  verify(name: DatabaseName): void {
+    this.#watch?.verify(pathOf(this.#options.layout, name));
+  }
+
+  /** Closes a database if it is open. A copy stays open if its write-ahead log cannot be emptied. */
+  release(name: DatabaseName): void {
+    this.#close(pathOf(this.#options.layout, name));
+  }
+
+  /** Closes a database, and removes its files. */
+  remove(name: DatabaseName): void {
+    const path = pathOf(this.#options.layout, name);
+    this.#forget(path);
+    for (const suffix of ["", "-wal", "-shm"]) rmSync(`${path}${suffix}`, { force: true });
   }
 
   /** Every open database. */
@@ -118,12 +148,40 @@ export class DatabasePool {
     return [{ kind: "platform" }, ...registries];
   }
 
-  #closeOldest(): void {
-    for (const [path, database] of this.#open) {
-      this.#open.delete(path);
-      database.close();
-      return;
+  #closeOldest(newest: string): void {
+    for (const path of this.#open.keys()) {
+      if (path === newest || this.#open.size <= this.#options.capacity) return;
+      this.#close(path);
     }
+  }
+
+  #close(path: string): void {
+    const database = this.#open.get(path);
+    if (database === undefined || (this.#watch !== null && !tryTruncateLog(database))) return;
+    this.#open.delete(path);
+    database.close();
+    this.#watch?.closed(path);
+  }
+
+  #forget(path: string): void {
+    this.#open.get(path)?.close();
+    this.#open.delete(path);
+    this.#watch?.delete(path);
+  }
+}
+
+/** Names a database in messages for operators. */
+export function labelOf(name: DatabaseName): string {
+  if (name.kind === "platform") return "platform.db";
+  return name.kind === "session" ? `the session ${name.sessionId}` : `the ${name.kind} of the tenant ${name.tenantId}`;
+}
+
+function tryTruncateLog(database: OpenDatabase): boolean {
+  try {
+    return database.truncateLog();
+  } catch {
+    // A full disk or a damaged copy must not fail the use of another database. The next use of this one reports it.
+    return false;
   }
 }
 

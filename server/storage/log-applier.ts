@@ -259,9 +259,13 @@ export class LogApplier {
   }
 
   #removeDatabase(sessionId: string): void {
-    this.#pool.release({ kind: "session", sessionId });
-    // Otherwise it is removed with the other files of the session.
-    if (this.#layout.hasCopies) rmSync(this.#layout.sessionData(sessionId), { recursive: true, force: true });
+    if (this.#layout.hasCopies) {
+      this.#pool.remove({ kind: "session", sessionId });
+      rmSync(this.#layout.sessionData(sessionId), { recursive: true, force: true });
+    } else {
+      // It is removed with the other files of the session.
+      this.#pool.release({ kind: "session", sessionId });
+    }
   }
 
   #applyWhile(include: (entry: [string, Backlog]) => boolean, shouldContinue: () => boolean = () => true): Fault[] {

@@ -17,6 +17,8 @@ export class OpenDatabase {
   readonly #statements = new Map<string, PreparedStatement>();
   /** Estimated number of bytes written since the last checkpoint. Measuring them takes a third of the time of a small change. */
   bytesToCheckpoint = 0;
+  /** Runs each checkpoint, so that a pool can tell these changes of the file from those of other programs. */
+  aroundCheckpoint: <T>(run: () => T) => T = (run) => run();
   #isRehearsing = false;
 
   constructor(path: string, database: Database.Database, largestLog = Number.POSITIVE_INFINITY) {
@@ -115,14 +117,24 @@ export class OpenDatabase {
    * @throws an error of SQLite, for example if the disk is full. What was committed stays in the log.
    */
   checkpoint(): void {
-    if (this.#database.open) this.#database.pragma("wal_checkpoint(PASSIVE)");
+    if (this.#database.open) this.aroundCheckpoint(() => this.#database.pragma("wal_checkpoint(PASSIVE)"));
+  }
+
+  /** Like `checkpoint`, and truncates the log. Does not wait for readers: returns false if one is in the way. */
+  truncateLog(): boolean {
+    const timeout = this.#database.pragma("busy_timeout", { simple: true });
+    this.#database.pragma("busy_timeout = 0");
+    try {
+      return this.#truncateLog();
+    } finally {
+      this.#database.pragma(`busy_timeout = ${timeout}`);
+    }
   }
 
   /** Rewrites the database and empties its write-ahead log, so that neither holds deleted rows. */
   vacuum(): void {
     this.#database.exec("VACUUM");
-    const { busy } = this.statement("PRAGMA wal_checkpoint(TRUNCATE)").get() as { busy: number };
-    if (busy !== 0) throw new StorageError("failed", "Another program is reading the database.");
+    if (!this.#truncateLog()) throw new StorageError("failed", "Another program is reading the database.");
   }
 
   /** Returns the content of the database, including its write-ahead log. */
@@ -132,5 +144,10 @@ export class OpenDatabase {
 
   close(): void {
     this.#database.close();
+  }
+
+  #truncateLog(): boolean {
+    const { busy } = this.aroundCheckpoint(() => this.statement("PRAGMA wal_checkpoint(TRUNCATE)").get() as { busy: number });
+    return busy === 0;
   }
 }

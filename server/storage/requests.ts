@@ -64,8 +64,14 @@ export interface WriterCalls {
   useSchema: { request: { steps: SchemaSteps }; result: null };
   /** In a cluster: applies such migrations, and rolls them back. Returns the database and the error of the first that fails, or null. */
   trySchema: { request: { steps: SchemaSteps }; result: string | null };
-  /** Returns the content of a database; null if it does not exist. */
+  /** In a cluster: returns the content of a copy; null if there never was one. Fails unless it passes `quick_check`. */
   serialize: { request: { database: DatabaseName }; result: Uint8Array | null };
+  /** In a cluster: takes over a file that was written from a snapshot. Returns the problem that `quick_check` finds, or null. */
+  adopt: { request: { database: DatabaseName }; result: string | null };
+  /** In a cluster: fails if another program has removed or changed one of some copies. */
+  verify: { request: { databases: readonly DatabaseName[] }; result: null };
+  /** In a cluster: closes copies, and removes their files. */
+  remove: { request: { databases: readonly DatabaseName[] }; result: null };
   /** In a cluster: removes the database of a session, and drops its pending events. */
   removeCopy: { request: { position: JournalPosition; sessionId: string }; result: null };
   /** Applies all events, and closes all databases. */

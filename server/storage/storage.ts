@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import type { SectionDraft } from "../../log/journal-format.ts";
 import type { EventSource } from "../../log/replay.ts";
@@ -135,6 +136,17 @@ export class Storage {
   onChange(listener: (change: Change, isOwn: boolean) => void): () => void {
     this.#changeListeners.add(listener);
     return () => void this.#changeListeners.delete(listener);
+  }
+
+  /** Whether a tenant has a registry. Call it before a use that must not create one. */
+  hasRegistry(tenantId: string): boolean {
+    return existsSync(this.layout.registry(tenantId));
+  }
+
+  /** Lists the tenants that have a registry. */
+  async registries(): Promise<string[]> {
+    const names = existsSync(this.layout.tenants) ? await readdir(this.layout.tenants) : [];
+    return names.filter((name) => this.hasRegistry(name));
   }
 
   /** Reads rows. `hydrate` must have opened the database of a session before. */

@@ -18,6 +18,8 @@ export type Calls<T> = { [Name in keyof T]: { request: unknown; result: unknown 
 
 /** Calls functions in a worker thread. */
 export class ThreadClient<C extends Calls<C>> {
+  /** Called with the error of each call that fails, and of each fault. */
+  onError: (error: TransferredError) => void = () => undefined;
   readonly #worker: Worker;
   readonly #pending = new Map<number, PendingCall>();
   #nextId = 1;
@@ -32,8 +34,11 @@ export class ThreadClient<C extends Calls<C>> {
   ) {
     this.#worker = new Worker(ENTRY, { workerData: { ...options, module: module.href } satisfies ThreadOptions });
     this.#worker.on("message", (message: ThreadMessage) => {
-      if ("fault" in message) onFault(message.fault);
-      else if ("recorded" in message) onRecorded(message.recorded);
+      if ("error" in message) this.onError(message.error);
+      if ("fault" in message) {
+        this.onError(message.fault.error);
+        onFault(message.fault);
+      } else if ("recorded" in message) onRecorded(message.recorded);
       else this.#settle(message);
     });
     this.#worker.on("error", (error) => this.#end(error));

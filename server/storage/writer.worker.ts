@@ -60,7 +60,11 @@ serveCalls<WriterCalls>(
     },
     applyJournal({ position, scope }: WriterCalls["applyJournal"]["request"]) {
       applier.ingest(position);
-      if ("sessionId" in scope) return applier.applySession(scope.sessionId);
+      if ("sessionId" in scope) {
+        // The reader thread is next, and would take a missing copy for an empty log.
+        pool.verify({ kind: "session", sessionId: scope.sessionId });
+        return applier.applySession(scope.sessionId);
+      }
       report(applier.applyToRegistry(scope.tenantId));
       return true;
     },

@@ -1,7 +1,8 @@
 import { StorageError, toStorageError } from "../../../log/storage-error.ts";
 import type { Logger } from "../../observability/logger.ts";
+import { damagedCopy } from "../../storage/copy-watch.ts";
 import type { DatabaseCall } from "../../storage/database-calls.ts";
-import type { DatabaseName, SchemaSteps } from "../../storage/database-pool.ts";
+import { type DatabaseName, labelOf, type SchemaSteps } from "../../storage/database-pool.ts";
 import type { TransferredError } from "../../storage/fault.ts";
 import type { Change, WriterCalls } from "../../storage/requests.ts";
 import type { LocalCopy } from "../local-copy.ts";
@@ -14,6 +15,16 @@ export interface CopiesState {
   readonly dropped: readonly string[];
 }
 
+/** A snapshot whose files were written. */
+export interface LoadedSnapshot {
+  /** Number of the last change that it includes. */
+  readonly number: number;
+  /** Null if none was stored yet. */
+  readonly state: CopiesState | null;
+  /** Tenants of its files; an empty text for the platform. */
+  readonly tenantIds: readonly string[];
+}
+
 /** The databases that entries are applied to. */
 export interface CopiesTarget extends Pick<LocalCopy, "changed" | "dropTenant"> {
   write<Name extends DatabaseCall>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]>;
@@ -23,6 +34,9 @@ export type NewsListener = (data: never, from: string) => void;
 
 /** Errors of a machine, as opposed to those that a statement has on every gateway. */
 const OF_MACHINE = /^(SQLITE_(IOERR|CANTOPEN|NOMEM|BUSY|LOCKED|READONLY|PERM|PROTOCOL|INTERRUPT)|E[A-Z]+:|A storage thread)/;
+
+/** Errors that follow from the rows alone. Others, such as an unknown function, may depend on the version of SQLite. */
+const OF_ROWS = /^SQLITE_CONSTRAINT/;
 
 /** Returns the tenant of a database that is shared through the log of changes; empty for the platform. */
 export function tenantOf(database: DatabaseName): string {
@@ -37,12 +51,16 @@ export function databaseOf(tenantId: string): DatabaseName {
 export class Copies {
   /** Number of the last entry that may have changed a database since the snapshot that was loaded, by tenant. */
   readonly changedAt = new Map<string, number>();
+  /** Numbers of the rows with a transaction that has failed here, and may have succeeded on another gateway. */
+  readonly failedRows = new Set<number>();
   readonly #id: string;
   readonly #local: CopiesTarget;
   readonly #log: Logger;
   readonly #listeners = new Map<string, NewsListener[]>();
   #state: CopiesState = { steps: { platform: [], registry: [] }, dropped: [] };
   #dropped = new Set<string>();
+  readonly #tenantIds = new Set<string>();
+  #loadedAt = 0;
 
   constructor(id: string, local: CopiesTarget, log: Logger) {
     this.#id = id;
@@ -54,11 +72,38 @@ export class Copies {
     return this.#state;
   }
 
-  /** Continues from a snapshot whose files were written. */
-  async restore(state: CopiesState): Promise<void> {
-    this.#state = state;
-    this.#dropped = new Set(state.dropped);
-    await this.#local.write("useSchema", { steps: state.steps });
+  /** Tenants that have a copy according to the snapshot and the log, whatever the disk has; an empty text for the platform. */
+  get tenantIds(): ReadonlySet<string> {
+    return this.#tenantIds;
+  }
+
+  /** Number of the last change that the loaded snapshot includes. */
+  get loadedAt(): number {
+    return this.#loadedAt;
+  }
+
+  /** Continues from a snapshot. @throws StorageError `corrupt` if one of its files is damaged */
+  async restore({ number, state, tenantIds }: LoadedSnapshot): Promise<void> {
+    for (const tenantId of tenantIds) {
+      const database = databaseOf(tenantId);
+      const damage = await this.#local.write("adopt", { database });
+      if (damage !== null) {
+        throw new StorageError("corrupt", `The snapshot of ${labelOf(database)} in PostgreSQL is damaged: ${damage}. Restore a backup.`);
+      }
+      this.#tenantIds.add(tenantId);
+    }
+    this.#loadedAt = number;
+    this.#dropped = new Set(state?.dropped);
+    await this.#useState(state ?? this.#state);
+  }
+
+  /** Returns the content of a copy for a snapshot; null only if its tenant was purged. @throws StorageError if it is missing or damaged */
+  async serialize(tenantId: string): Promise<Uint8Array | null> {
+    if (this.#dropped.has(tenantId)) return null;
+    const database = databaseOf(tenantId);
+    const content = await this.#local.write("serialize", { database });
+    if (content === null) throw damagedCopy(labelOf(database), "is missing");
+    return content;
   }
 
   /** Whether the copies lack one of some migrations. */
@@ -84,6 +129,16 @@ export class Copies {
     return outcomes;
   }
 
+  async #useState(state: CopiesState): Promise<void> {
+    this.#state = state;
+    await this.#local.write("useSchema", { steps: state.steps });
+  }
+
+  #markChanged({ database }: Change, number: number): void {
+    this.#tenantIds.add(tenantOf(database));
+    this.changedAt.set(tenantOf(database), number);
+  }
+
   #isChange(entry: Entry | undefined): boolean {
     return entry?.kind === "change" && !this.#dropped.has(tenantOf(entry.change.database));
   }
@@ -95,8 +150,8 @@ export class Copies {
     return outcomes.map((outcome, index) => {
       const { number, gateway } = entries[index] as PlacedEntry;
       const change = changes[index] as Change;
-      this.changedAt.set(tenantOf(change.database), number);
-      if (!Array.isArray(outcome)) return this.#refusal(outcome, gateway);
+      this.#markChanged(change, number);
+      if (!Array.isArray(outcome)) return this.#refusal(outcome, number, gateway);
       this.#tell(() => this.#local.changed(change, gateway === this.#id));
       return outcome;
     });
@@ -107,17 +162,20 @@ export class Copies {
       case "change":
       case "read":
         if (this.#dropped.has(tenantOf(entry.change.database))) return new StorageError("failed", "The tenant was purged.");
-        this.changedAt.set(tenantOf(entry.change.database), number);
-        return this.#local.write("transactAndRead", entry.change).catch((error: unknown) => this.#refusal(toStorageError(error), gateway));
+        return this.#local
+          .write("transactAndRead", entry.change)
+          .catch((error: unknown) => this.#refusal(toStorageError(error), number, gateway))
+          .finally(() => this.#markChanged(entry.change, number));
       case "news":
         if (gateway === this.#id) return null;
         for (const listener of this.#listeners.get(entry.topic) ?? []) this.#tell(() => listener(entry.data as never, gateway));
         return null;
       case "schema":
-        return this.lacks(entry.steps) ? this.restore({ ...this.#state, steps: entry.steps }) : null;
+        return this.lacks(entry.steps) ? this.#useState({ ...this.#state, steps: entry.steps }) : null;
       case "drop":
         this.#dropped.add(entry.tenantId);
         this.#state = { ...this.#state, dropped: [...this.#dropped] };
+        this.#tenantIds.delete(entry.tenantId);
         this.changedAt.set(entry.tenantId, number);
         return this.#local.dropTenant(entry.tenantId);
       default:
@@ -125,12 +183,15 @@ export class Copies {
     }
   }
 
-  /** Returns the error of a transaction that has failed on every gateway. Throws that of one that has failed only here. */
-  #refusal({ failure, message }: TransferredError, gateway: string): StorageError {
+  /** Returns the error of a transaction that has failed. Throws it if this machine is the cause. */
+  #refusal({ failure, message }: TransferredError, number: number, gateway: string): StorageError {
     const error = new StorageError(failure, message);
     if (failure === "condition") return error;
     if (failure !== "failed" || OF_MACHINE.test(message)) throw error;
-    if (gateway === this.#id) this.#log.debug({ error }, "a transaction failed");
+    if (!OF_ROWS.test(message)) {
+      this.failedRows.add(number);
+      this.#log.warn({ change: number, error }, "a transaction failed");
+    } else if (gateway === this.#id) this.#log.debug({ error }, "a transaction failed");
     return error;
   }
 

@@ -1,10 +1,10 @@
 import { appendFile, mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
+import { toStorageError } from "../../../log/storage-error.ts";
 import type { Layout } from "../../storage/layout.ts";
 import type { Database, Query } from "../database/database.ts";
-import type { LocalCopy } from "../local-copy.ts";
 import type { ChangeLog } from "./change-log.ts";
-import { type Copies, type CopiesState, databaseOf } from "./copies.ts";
+import type { Copies, CopiesState, LoadedSnapshot } from "./copies.ts";
 
 const PART_BYTES = 4 * 1024 * 1024;
 /** Number of rows in the log of changes after which a snapshot is stored. */
@@ -19,23 +19,29 @@ const TRIM = `
   SELECT number FROM needed`;
 
 /**
- * Writes the files of the last snapshot. Returns the number of the last change that it includes, and null as state if there is none.
+ * Writes the files of the last snapshot to a folder that has none.
  *
  * @param query must see no other snapshot until the end
  */
-export async function loadSnapshot(query: Query, layout: Layout): Promise<{ number: number; state: CopiesState | null }> {
+export async function loadSnapshot(query: Query, layout: Layout): Promise<LoadedSnapshot> {
   const [row] = await query<{ snapshot: number; snapshot_state: string | null }>("SELECT snapshot, snapshot_state FROM cluster");
   const parts = await query<{ tenant_id: string; part: number }>("SELECT tenant_id, part FROM snapshots ORDER BY tenant_id, part");
   for (const { tenant_id: tenantId, part } of parts) {
     const path = tenantId === "" ? layout.platform : layout.registry(tenantId);
     const [found] = await query<{ content: Buffer }>("SELECT content FROM snapshots WHERE tenant_id = $1 AND part = $2", [tenantId, part]);
-    await mkdir(dirname(path), { recursive: true });
-    await appendFile(path, found?.content ?? "");
+    await mkdir(dirname(path), { recursive: true }).catch(asStorageError);
+    await appendFile(path, found?.content ?? "").catch(asStorageError);
   }
-  return { number: row?.snapshot ?? 0, state: JSON.parse(row?.snapshot_state ?? "null") as CopiesState | null };
+  const state = JSON.parse(row?.snapshot_state ?? "null") as CopiesState | null;
+  return { number: row?.snapshot ?? 0, state, tenantIds: [...new Set(parts.map((part) => part.tenant_id))] };
 }
 
-/** Replaces the snapshot of a database. @param content null if the database was removed */
+/** Rethrows an error of the disk, so that `Database.persist` does not take it for one of the network. */
+export function asStorageError(error: unknown): never {
+  throw toStorageError(error);
+}
+
+/** Replaces the snapshot of a database. @param content null if its tenant was purged */
 export async function storeFile(query: Query, tenantId: string, content: Uint8Array | null): Promise<void> {
   await query("DELETE FROM snapshots WHERE tenant_id = $1", [tenantId]);
   for (let part = 0; content !== null && part * PART_BYTES < content.length; part++) {
@@ -48,7 +54,8 @@ export interface SnapshotsOptions {
   readonly database: Database;
   readonly changes: ChangeLog;
   readonly copies: Copies;
-  readonly local: LocalCopy;
+  /** Rejects if the copies lack a transaction that other gateways have. */
+  readonly checkFailures: () => Promise<void>;
 }
 
 /** Stores the copies of this gateway in PostgreSQL, so that the changes before can be removed. */
@@ -68,16 +75,17 @@ export class Snapshots {
 
   /** Stores the databases that have changed since the last snapshot. Does nothing if another gateway has stored one meanwhile. */
   async store(): Promise<void> {
-    const { database, changes, copies, local } = this.#options;
+    const { database, changes, copies, checkFailures } = this.#options;
     const before = await this.#number();
     const { number, state, files } = await changes.paused(async () => {
       const files = new Map<string, Uint8Array | null>();
       for (const [tenantId, changedAt] of copies.changedAt) {
-        if (changedAt > before) files.set(tenantId, await local.write("serialize", { database: databaseOf(tenantId) }));
+        if (changedAt > before) files.set(tenantId, await copies.serialize(tenantId));
       }
       return { number: changes.position, state: JSON.stringify(copies.state), files };
     });
     if (number <= before) return;
+    await checkFailures();
     await database.transaction(async (query) => {
       const sql = "UPDATE cluster SET snapshot = $1, snapshot_state = $2 WHERE snapshot = $3 RETURNING 1";
       if ((await query(sql, [number, state, before])).length === 0) return;

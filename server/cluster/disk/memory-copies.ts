@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../log/storage-error.ts";
 import { SerialQueue } from "../../foundation/serial-queue.ts";
 import { applyChanges, readStatement } from "../../storage/apply-changes.ts";
@@ -55,9 +54,8 @@ export class MemoryCopies {
   async #write(call: keyof WriterCalls, request: never): Promise<unknown> {
     if (call === "transact") return this.#transact((request as WriterCalls["transact"]["request"]).changes);
     if (call === "transactAndRead") return this.#transactAndRead(request);
-    if (call === "useSchema") await this.writeBack();
-    const copy = call === "serialize" ? this.find((request as WriterCalls["serialize"]["request"]).database) : undefined;
-    return copy?.serialize() ?? this.#options.write(call, request);
+    if (call === "useSchema" || call === "serialize") await this.writeBack();
+    return this.#options.write(call, request);
   }
 
   #transact(changes: readonly Change[]): Promise<ChangeOutcome[]> {
@@ -123,7 +121,7 @@ export class MemoryCopies {
     if (known !== undefined) return known;
     const { layout, steps, onFull } = this.#options;
     const path = "tenantId" in name ? layout.registry(name.tenantId) : layout.platform;
-    const content = existsSync(path) ? await this.#contentOf(name, path) : null;
+    const content = await this.#contentOf(name, path);
     const migrations = name.kind === "platform" ? steps().platform : steps().registry;
     const copy = { database: openCopyInMemory(path, content, migrations), unwritten: [] };
     this.#copies.set(tenantOf(name), copy);

@@ -65,7 +65,7 @@ async function exportDatabases(query: Query, layout: Layout, pool: DatabasePool)
     createLogger("silent"),
   );
   const snapshot = await loadSnapshot(query, layout);
-  await copies.restore(snapshot.state ?? copies.state);
+  await copies.restore(snapshot);
   for (let after = snapshot.number; ; ) {
     const rows = await query<StoredChange>(CHANGES, [after]);
     const last = rows.at(-1);

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../log/storage-error.ts";
-import { DatabasePool, OWN_SCHEMA } from "../../storage/database-pool.ts";
+import { findDamage } from "../../storage/database-files.ts";
+import { DatabasePool, labelOf, OWN_SCHEMA } from "../../storage/database-pool.ts";
 import { lockFolder } from "../../storage/folder-lock.ts";
 import { Layout } from "../../storage/layout.ts";
 import { LogApplier } from "../../storage/log-applier.ts";
@@ -83,7 +84,15 @@ function* sectionsOf(pool: DatabasePool, applier: LogApplier, tenantId: string, 
 
 /** Stores the platform and the registries as the first snapshot. */
 async function importDatabases(query: Query, pool: DatabasePool, tenantIds: readonly string[]): Promise<void> {
-  for (const tenantId of ["", ...tenantIds]) await storeFile(query, tenantId, pool.find(databaseOf(tenantId))?.serialize() ?? null);
+  for (const tenantId of ["", ...tenantIds]) {
+    const database = databaseOf(tenantId);
+    const content = pool.find(database)?.serialize();
+    if (content === undefined) continue;
+    const damage = findDamage(content);
+    if (damage !== null)
+      throw new StorageError("corrupt", `Cannot import ${labelOf(database)}, which is damaged: ${damage}. Restore a backup.`);
+    await storeFile(query, tenantId, content);
+  }
   const state: CopiesState = { steps: OWN_SCHEMA, dropped: [] };
   const sql = `WITH first AS (INSERT INTO changes DEFAULT VALUES RETURNING number)
     UPDATE cluster SET snapshot = first.number, snapshot_state = $1 FROM first`;

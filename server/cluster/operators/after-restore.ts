@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { mkdtemp, readdir } from "node:fs/promises";
+import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -9,7 +9,6 @@ import { ownVersion } from "../../foundation/own-version.ts";
 import { createLogger } from "../../observability/logger.ts";
 import { BY_HOST, platformEvent } from "../../platform/platform-entry.ts";
 import { removeTree } from "../../storage/remove-tree.ts";
-import { nullIfMissing } from "../../workspace/workspace-path.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Query } from "../database/database.ts";
 import { DECLARE_GONE } from "../membership/statements.ts";
@@ -65,7 +64,7 @@ async function renewEpochs({ storage, database }: Cluster): Promise<number> {
   // Every gateway runs the statement, so it cannot generate the value itself.
   const renewal = { sql: "UPDATE sessions SET epoch = ?", params: [randomUUID()] };
   let sessions = 0;
-  for (const tenantId of (await readdir(storage.layout.tenants).catch(nullIfMissing)) ?? []) {
+  for (const tenantId of await storage.registries()) {
     const [count = 0] = await storage.transact({ kind: "registry", tenantId }, [renewal]);
     sessions += count;
   }

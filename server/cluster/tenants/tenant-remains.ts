@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { onAllGateways } from "../../foundation/on-all-gateways.ts";
@@ -40,11 +39,12 @@ export class TenantRemains implements PurgeStep {
 
   /** Removes this gateway's search indexes of tenants without a registry. They may have been purged while it was not running. */
   async removeSearchIndexes(): Promise<void> {
-    const { layout } = this.#cluster.storage;
+    const { storage } = this.#cluster;
+    const { layout } = storage;
     await mkdir(layout.searchIndexes, { recursive: true });
     for (const name of await readdir(layout.searchIndexes)) {
       const [, tenantId] = INDEX_FILE.exec(name) ?? [];
-      if (tenantId !== undefined && !existsSync(layout.registry(tenantId))) await rm(join(layout.searchIndexes, name), { force: true });
+      if (tenantId !== undefined && !storage.hasRegistry(tenantId)) await rm(join(layout.searchIndexes, name), { force: true });
     }
   }
 }
