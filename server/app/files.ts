@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { fileQuotas } from "../configuration/settings/file-quotas.ts";
 import type { EncryptionKeys } from "../security/encryption-keys.ts";
 import { SignedTokens } from "../security/signed-tokens.ts";
@@ -29,7 +28,7 @@ export function createUploadedFiles(
   uploads.quota.limitOf = fileQuotas(configStore, config.maxFileQuota);
   const permissionsOf = async ({ tenantId, userId, keyId }: Signer) => {
     // Opening a tenant creates it, and its folder may have been removed.
-    if (!existsSync(storage.layout.registry(tenantId))) return [];
+    if (!storage.hasRegistry(tenantId)) return [];
     const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
     if (keyId === null) return own;
     const key = await apiKeys.read(tenantId, keyId);

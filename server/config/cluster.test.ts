@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { splitPasswordFile } from "../foundation/password-file.ts";
 import { type ConfigError, readConfig } from "./environment.ts";
 
 const CLUSTER = { DATABASE_URL: "postgres://ada:secret@db.example.com/diminuendo", FILES_DIR: "/files" };
@@ -15,6 +16,16 @@ function problemsOf(env: Record<string, string>): readonly string[] {
 
 test("without DATABASE_URL the other variables of a cluster do not count", () => {
   expect(readConfig({ FILES_DIR: "/files", PEER_PORT: "x" }).cluster).toBeNull();
+});
+
+test("a password file is accepted unless the URL has a password, too", () => {
+  const env = (url: string) => ({ ...CLUSTER, DATABASE_URL: url, DATABASE_PASSWORD_FILE: "/run/secrets/password" });
+  for (const url of ["postgres://ada@db:5432/app", "postgres://ada:@db/app", "postgres://db:5432/app?user=ada@example.com"]) {
+    expect(splitPasswordFile(readConfig(env(url)).cluster?.databaseUrl ?? "")).toEqual({ url, path: "/run/secrets/password" });
+  }
+  for (const url of ["postgres://ada:secret@db/app", "postgres://ada@db/app?sslmode=disable&password=secret"]) {
+    expect(problemsOf(env(url))).toEqual([expect.stringMatching(/^DATABASE_PASSWORD_FILE: must not be set while/)]);
+  }
 });
 
 test("the peer port listens where the gateway does, and blanks and line ends are removed", () => {

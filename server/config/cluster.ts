@@ -20,8 +20,8 @@ export interface ClusterConfig {
 
 const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"];
 /** Default of `PEER_KEY` in dev mode. */
-export const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
-const DEV_KEY = "dev";
+export const DEV_KEY = "dev";
+const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
 const SHORTEST_KEY = 32;
 const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
 

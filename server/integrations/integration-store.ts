@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { SCALARS } from "../../generated/gateway/scalars.ts";
 import type { SealedSecrets } from "../security/sealed-secrets.ts";
 import { journalEntry, type Origin } from "../storage/journal-entry.ts";
@@ -64,7 +63,7 @@ export class IntegrationStore {
 
   /** Like `read`, for a tenant that may not exist. */
   async find(tenantId: string, name: string): Promise<StoredConnection | null> {
-    const isKnown = TENANT_ID.test(tenantId) && existsSync(this.#storage.layout.registry(tenantId));
+    const isKnown = TENANT_ID.test(tenantId) && this.#storage.hasRegistry(tenantId);
     return isKnown ? this.read(tenantId, name) : null;
   }
 

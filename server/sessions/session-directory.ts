@@ -1,10 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
 import { closedTenant, type TenantGate } from "../platform/tenant-gate.ts";
 import { BY_GATEWAY } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
-import { nullIfMissing } from "../workspace/workspace-path.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { RestartRecovery } from "./restart-recovery.ts";
 import { SessionBuilder, type SessionBuilderOptions } from "./session-builder.ts";
@@ -60,8 +57,7 @@ export class SessionDirectory {
    */
   async storedTenants(): Promise<string[]> {
     const { storage, gate } = this.#options;
-    const names = (await readdir(storage.layout.tenants).catch(nullIfMissing)) ?? [];
-    return names.filter((name) => existsSync(storage.layout.registry(name)) && !gate.isPurged(name));
+    return (await storage.registries()).filter((name) => !gate.isPurged(name));
   }
 
   /** Whether the gate admits a tenant. */

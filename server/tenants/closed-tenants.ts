@@ -9,6 +9,6 @@ export async function loadClosedTenants(storage: Storage, gate: TenantGate): Pro
   const sql = "SELECT id, state FROM tenants WHERE state <> 'active'";
   for (const { id, state } of await new GatewayDatabase(storage).query<{ id: string; state: ClosedState }>(sql, [])) {
     gate.set(id, state);
-    if (state === "purged" || (state === "purging" && !existsSync(storage.layout.registry(id)))) storage.seal(id);
+    if (state === "purged" || (state === "purging" && !storage.hasRegistry(id))) storage.seal(id);
   }
 }

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../log/storage-error.ts";
@@ -97,18 +96,20 @@ export class TenantData {
     await storage.vacuum({ kind: "platform" });
   }
 
-  /** Returns the IDs of a tenant's sessions; null if its registry is missing or corrupt. Removes a corrupt one, on which later steps would fail. */
+  /**
+   * Returns the IDs of a tenant's sessions; null if its registry is missing or corrupt. Removes a corrupt one, on which later steps would fail.
+   * In a cluster only the copy can be corrupt, and another gateway continues the purge.
+   */
   async #registeredSessions(tenantId: string): Promise<string[] | null> {
     const { storage } = this.#options;
-    const path = storage.layout.registry(tenantId);
-    if (!existsSync(path)) return null;
+    if (!storage.hasRegistry(tenantId)) return null;
     try {
       return (await storage.query<{ id: string }>({ kind: "registry", tenantId }, "SELECT id FROM sessions", [])).map(({ id }) => id);
     } catch (error) {
-      if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
+      if (!(error instanceof StorageError) || error.failure !== "corrupt" || storage.layout.hasCopies) throw error;
       storage.seal(tenantId);
       await this.close(tenantId, []);
-      await rm(path);
+      await rm(storage.layout.registry(tenantId));
       return null;
     }
   }

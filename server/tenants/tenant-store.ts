@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import type { TenantState, TenantTotals } from "../../generated/gateway/types.ts";
 import type { PlatformDatabase } from "../platform/platform-database.ts";
@@ -24,7 +23,7 @@ export interface StoredTenant {
 
 export interface TenantStoreOptions {
   readonly platform: PlatformDatabase;
-  readonly storage: Pick<Storage, "query" | "layout">;
+  readonly storage: Pick<Storage, "query" | "hasRegistry" | "layout">;
   /** Lists the tenants that have a registry. */
   readonly withRegistry: () => Promise<string[]>;
 }
@@ -73,7 +72,7 @@ export class TenantStore {
   /** Reads rows of a registry; none if the tenant has no registry. */
   async #queryRegistry<Found>(tenantId: string, sql: string): Promise<Found[]> {
     const { storage } = this.#options;
-    return existsSync(storage.layout.registry(tenantId)) ? storage.query<Found>({ kind: "registry", tenantId }, sql, []) : [];
+    return storage.hasRegistry(tenantId) ? storage.query<Found>({ kind: "registry", tenantId }, sql, []) : [];
   }
 
   /** Returns the time at which the first member joined; null if it is unknown. */

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { serializeSessionCreated } from "../../generated/gateway/serializers.ts";
 import { textFrame } from "../../log/text-frame.ts";
 import { auditedSession } from "../sessions/audited-session.ts";
@@ -41,10 +40,9 @@ function registration(record: SessionRecord, importId: string, origin: Origin): 
 
 /** Removes the sessions that imports of a tenant have stored without inserting their rows. None of its imports may be placing sessions. */
 export async function removeUnregistered({ storage, sessionStore }: TransferServices, tenantId: string): Promise<void> {
-  const { layout } = storage;
   const registry = { kind: "registry", tenantId } as const;
   const unregistered = "imported_items WHERE kind = 'sessions' AND key NOT IN (SELECT id FROM sessions)";
-  if (!existsSync(layout.registry(tenantId))) return;
+  if (!storage.hasRegistry(tenantId)) return;
   const rows = await storage.query<{ key: string }>(registry, `SELECT key FROM ${unregistered}`, []);
   for (const { key: sessionId } of rows) await (await sessionStore()).discard(tenantId, sessionId);
   if (rows.length > 0) await storage.transact(registry, [{ sql: `DELETE FROM ${unregistered}`, params: [] }]);

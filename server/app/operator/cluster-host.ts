@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { PostgresAccounts } from "../../../identity/store/postgres-accounts.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { PlatformDatabase } from "../../platform/platform-database.ts";
@@ -26,7 +25,7 @@ function hostOf({ storage, config }: Cluster, platform: PlatformDatabase): Host 
     accounts: async () => new PostgresAccounts(config.databaseUrl),
     tenant: (tenantId) => checkedTenant(layout, tenantId),
     async changeRegistry(tenantId, statements) {
-      if (!existsSync(layout.registry(tenantId))) throw new CommandFailure(`Nobody has used the tenant ${tenantId}. Sign in there once.`);
+      if (!storage.hasRegistry(tenantId)) throw new CommandFailure(`Nobody has used the tenant ${tenantId}. Sign in there once.`);
       await storage.transact({ kind: "registry", tenantId }, statements);
     },
     close: () => undefined,
