@@ -38,7 +38,7 @@ spec:
             - { name: peer, containerPort: 8081 }
           envFrom:
             - configMapRef: { name: diminuendo }
-            # DATABASE_URL, PEER_KEY and ENCRYPTION_KEYS.
+            # DATABASE_URL, DATABASE_PASSWORD_FILE, PEER_KEY and ENCRYPTION_KEYS.
             - secretRef: { name: diminuendo }
           env:
             - { name: FILES_DIR, value: /files }
@@ -78,6 +78,8 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: files, mountPath: /files }
+            # A folder, because a file that is mounted with subPath does not follow its secret.
+            - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
             - { name: home, mountPath: /home/node }
       volumes:
@@ -85,5 +87,8 @@ spec:
         - { name: data, emptyDir: {} }
         - { name: tmp, emptyDir: {} }
         - { name: home, emptyDir: {} }
+        # For DATABASE_PASSWORD_FILE. Not needed if DATABASE_URL has the password.
+        - name: database
+          secret: { secretName: diminuendo-database, optional: true }
         - name: files
           persistentVolumeClaim: { claimName: diminuendo-files }
