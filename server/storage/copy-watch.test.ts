@@ -1,11 +1,23 @@
-import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, utimesSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { databaseCalls } from "./database-calls.ts";
 import { type DatabaseName, DatabasePool } from "./database-pool.ts";
-import { Layout } from "./layout.ts";
+import { Layout, segmentName } from "./layout.ts";
+import { LogApplier } from "./log-applier.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
 const PAGE = 4096;
@@ -30,7 +42,7 @@ async function startCopies(capacity = 4) {
   pool.get(REGISTRY).checkpoint();
   add("second");
   calls.verify({ databases: [REGISTRY] });
-  return { pool, calls, path, older, add };
+  return { pool, layout, calls, path, older, add };
 }
 
 function zeroPage(path: string): void {
@@ -99,6 +111,14 @@ test("damage that leaves no trace in the file system fails the check of the cont
   pool.get(REGISTRY).aroundCheckpoint(() => zeroPage(path));
   pool.release(REGISTRY);
   expect(() => calls.serialize({ database: REGISTRY })).toThrow("The local copy of the registry of the tenant acme is damaged: ");
+});
+
+test("a journal that is shorter than its commits is an error", async () => {
+  const { pool, layout } = await startCopies();
+  mkdirSync(layout.journal);
+  writeFileSync(join(layout.journal, segmentName(0)), "");
+  const applier = new LogApplier({ pool, layout, onFault: () => undefined });
+  expect(() => applier.ingest({ segment: 0, offset: 100 })).toThrow("The local copy of the journal is truncated.");
 });
 
 test("checkpoints, a vacuum, a crowded pool and other connections of the gateway are not taken for damage", async () => {

@@ -81,6 +81,11 @@ export class JournalReader {
     yield* this.#readSegment(to.offset);
   }
 
+  /** Whether `read` has got as far as a position. It stops early at a segment that was truncated. */
+  hasReached({ segment, offset }: JournalPosition): boolean {
+    return this.#position.segment > segment || (this.#position.segment === segment && this.#position.offset >= offset);
+  }
+
   /** Call after the last write. Allows the removal of the last segment. */
   finish(): void {
     const finished = this.#position.segment;

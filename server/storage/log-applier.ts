@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { decodeBatches, encodeSections, SECTION } from "../../log/journal-format.ts";
 import { StorageError, toStorageError } from "../../log/storage-error.ts";
+import { damagedCopy } from "./copy-watch.ts";
 import { openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { Deletions } from "./deletions.ts";
@@ -113,7 +114,15 @@ export class LogApplier {
    * @throws StorageError if the journal cannot be read
    */
   ingest(to: JournalPosition): void {
-    for (const section of this.#journal.read(to)) this.#add(section);
+    try {
+      for (const section of this.#journal.read(to)) this.#add(section);
+    } catch (error) {
+      const { failure, message } = toStorageError(error);
+      const isLost = failure === "corrupt" || message.startsWith("ENOENT");
+      throw isLost && this.#layout.hasCopies ? damagedCopy("the journal", "is missing or damaged") : error;
+    }
+    // A session whose copy lacks its last events would assign their numbers again.
+    if (this.#layout.hasCopies && !this.#journal.hasReached(to)) throw damagedCopy("the journal", "is truncated");
   }
 
   /**

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { StorageError } from "../../../log/storage-error.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { TestClient } from "../../testing/test-client.ts";
 import type { Cluster } from "../cluster.ts";
 import { exportFolder } from "../move/export-folder.ts";
 import { type ClusterGateway, startTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
-const DAMAGED = "a local copy is missing or damaged";
 
 const roleOf = async ({ request }: ClusterGateway, token: string) =>
   ((await (await request("GET", "/api/v1/me", { token })).json()) as { role?: string }).role;
@@ -82,7 +82,17 @@ test("a gateway that has lost the copy of a session does not begin its log again
   const reason = reasonOf(gateway.cluster);
   rmSync(storage.layout.sessionData(sessionId), { recursive: true });
   await expect(storage.hydrate("dev", sessionId)).rejects.toThrow(`The local copy of the session ${sessionId} is missing.`);
-  expect(await reason).toBe(DAMAGED);
+  expect(await reason).toBe("a local copy is missing or damaged");
+});
+
+test("a gateway that has lost its journal of events exits with 75", async () => {
+  const gateway = await (await startTestCluster()).spawn();
+  const client = await TestClient.connect(gateway.url);
+  const sessionId = await client.createSession();
+  rmSync(join(gateway.dataDir, "copies", "journal"), { recursive: true });
+  client.send({ type: "run_turn", sessionId, text: "Hello" });
+  expect(await gateway.ended()).toBe(75);
+  await expect.poll(() => gateway.output.join("\n")).toContain("The local copy of the journal is missing or damaged.");
 });
 
 test("a transaction that fails on one gateway makes it leave before its snapshot; one that fails on all makes none leave", async () => {
