@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { decodeBatches, encodeSections, SECTION } from "../../log/journal-format.ts";
 import { StorageError, toStorageError } from "../../log/storage-error.ts";
-import { damagedCopy } from "./copy-watch.ts";
+import { damagedCopy, isDamage } from "./copy-watch.ts";
 import { openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { Deletions } from "./deletions.ts";
@@ -321,7 +321,8 @@ export class LogApplier {
 
   /** Handles a failure. If the disk is full, the events stay pending and are retried; otherwise they are parked. */
   #failed(sessionId: string, backlog: Backlog, error: StorageError): Fault {
-    if (error.failure !== "full") {
+    // The gateway exits when a copy is damaged, and parking could fail with an error that hides this.
+    if (error.failure !== "full" && !(this.#layout.hasCopies && isDamage(error))) {
       try {
         this.#park(sessionId, backlog);
       } catch (unparkable) {
