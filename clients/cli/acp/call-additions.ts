@@ -10,7 +10,10 @@ export interface CallAdditions {
   readonly newTurnId: () => string;
 }
 
-/** Adds parameters to a call that the editor does not know. Existing ones are kept. Pure, except for the given functions. */
+/**
+ * Adds parameters to a call that the editor does not know. Keeps existing ones unless they are null. Pure, except for the given
+ * functions.
+ */
 export function addFields(method: string, params: unknown, { agentType, token, newTurnId }: CallAdditions): unknown {
   switch (method) {
     case "session/new":
@@ -33,5 +36,7 @@ const TOKEN_METHOD = "token";
 /** Adds fields to `_meta`. Leaves invalid parameters for the gateway to reject. */
 function withMeta(params: unknown, additions: Fields): unknown {
   if (typeof params !== "object" || params === null || Array.isArray(params)) return params;
-  return { ...params, _meta: { ...additions, ...fieldsOf((params as Fields)["_meta"]) } };
+  const meta = { ...fieldsOf((params as Fields)["_meta"]) };
+  for (const [name, value] of Object.entries(additions)) meta[name] ??= value;
+  return { ...params, _meta: meta };
 }
