@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { SECTION } from "../../log/journal-format.ts";
 import { segmentName } from "./layout.ts";
 import { events, TENANT, WriterStage } from "./testing/writer-stage.ts";
 
@@ -115,4 +116,23 @@ test("applying a large backlog can be interrupted after each session, so that ot
   stage.applier.applyAll(past);
   expect(applied()).toEqual(sessions);
   expect(stage.applier.backlogBytes).toBe(0);
+});
+
+test("a start with many sessions in the journal updates their rows, and opens only the databases of those with a queued turn", async () => {
+  const stage = await WriterStage.set();
+  const [queued = "", ...idle] = await Promise.all(Array.from({ length: 12 }, () => stage.session()));
+  const accepted = (id: string) => ({ ...events(id, 0), kind: SECTION.turn, texts: ['{"turnId":"t","text":"go","position":1}'] });
+  const started = (id: string) => ({
+    ...events(id, 1),
+    texts: [`{"type":"turn_started","sessionId":"${id}","seq":1,"ts":6,"turnId":"t","text":"go"}`],
+  });
+  await stage.write(5, [accepted(queued), ...idle.flatMap((id) => [accepted(id), started(id), turnEnd(id, 2)])]);
+  const rows = [{ queued_turns: 1 }, ...idle.map(() => ({ status: "ready", last_seq: 3, queued_turns: 0, input_tokens: 3 }))];
+  for (const start of ["first", "second"]) {
+    expect(stage.restart(true).faults, start).toEqual([]);
+    expect(stage.rows(), start).toMatchObject(rows);
+    expect(stage.registered().filter((id) => existsSync(stage.layout.sessionDatabase(id)))).toEqual([queued]);
+  }
+  expect(idle.map((id) => stage.lastSeq(id))).toEqual(idle.map(() => 3));
+  expect(stage.rows()).toMatchObject(rows);
 });

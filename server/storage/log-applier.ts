@@ -24,6 +24,7 @@ import {
   renewEpoch,
   type SessionRow,
 } from "./session-database.ts";
+import { hasUnstartedTurn } from "./session-entries.ts";
 
 /** Sections of a session that have not been applied to its database yet. */
 interface Backlog {
@@ -93,12 +94,16 @@ export class LogApplier {
     return this.#bytes + this.rooms.backlogBytes;
   }
 
-  /** Applies what earlier processes have left in the journal. */
-  recover(): { nextSegment: number; unreadableBytes: number; faults: Fault[] } {
+  /**
+   * Applies what earlier processes have left in the journal.
+   *
+   * @param mayDefer whether the events of many sessions may stay pending as they do in operation, once the registries include them
+   */
+  recover(mayDefer = false): { nextSegment: number; unreadableBytes: number; faults: Fault[] } {
     this.#deletions.recover();
     const { sections, unreadableBytes } = this.#journal.recover();
     for (const section of sections) this.#add(section);
-    const faults = this.applyAll();
+    const faults = mayDefer && this.#isCrowded && !this.#pool.hasCopies ? this.#applyToRegistries() : this.applyAll();
     return { nextSegment: this.#journal.nextSegment, unreadableBytes, faults };
   }
 
@@ -209,7 +214,7 @@ export class LogApplier {
   /** Applies the events whose delay has passed, session by session, until `performance.now()` reaches the deadline. */
   applyUntil(deadline: number): Fault[] {
     const now = performance.now();
-    const isCrowded = this.#backlogs.size > this.#pool.capacity / 2;
+    const isCrowded = this.#isCrowded;
     const delay = isCrowded ? CROWDED_DELAY_MS : DELAY_MS;
     const faults = this.#applyWhile(
       ([, { since, bytes }]) => now - since >= delay || (isCrowded && bytes >= CROWDED_BYTES),
@@ -235,6 +240,21 @@ export class LogApplier {
       if (toStorageError(error).failure !== "full") throw error;
     }
     return this.read(sessionId, (database) => this.#hydrateOnFullDisk(tenantId, sessionId, database));
+  }
+
+  get #isCrowded(): boolean {
+    return this.#backlogs.size > this.#pool.capacity / 2;
+  }
+
+  /** Brings all registries up to date. Opens only the databases of sessions with a turn that has not started, which count the queue. */
+  #applyToRegistries(): Fault[] {
+    const faults = this.#applyWhile(([, { sections }]) => hasUnstartedTurn(sections.map(({ section }) => section)));
+    const tenantIds = new Set([...this.#backlogs.values()].map(({ tenantId }) => tenantId));
+    return [
+      ...faults,
+      ...[...tenantIds].flatMap((tenantId) => this.applyToRegistry(tenantId)),
+      ...this.rooms.applyAll(Number.POSITIVE_INFINITY),
+    ];
   }
 
   #hydrate(tenantId: string, sessionId: string): HydratedSession {

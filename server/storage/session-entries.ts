@@ -2,6 +2,7 @@ import type { DurableEvent } from "../../generated/gateway/types.ts";
 import { SECTION, type Section } from "../../log/journal-format.ts";
 import { frameAt } from "../../log/text-frame.ts";
 import { eventTypeOf } from "../wire/event-json.ts";
+import type { AcceptedTurn } from "./accepted-turn.ts";
 import { BY_GATEWAY, type EntryDraft, journalEntry, type Origin } from "./journal-entry.ts";
 import type { Statement } from "./requests.ts";
 
@@ -43,6 +44,14 @@ export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
     }
   }
   return events;
+}
+
+/** Whether sections of a log accept a turn without starting it. */
+export function hasUnstartedTurn(sections: readonly Section[]): boolean {
+  const started = new Set(recordedEvents(sections).flatMap((event) => (event.type === "turn_started" ? [event.turnId] : [])));
+  return sections.some(
+    ({ kind, payload }) => kind === SECTION.turn && !started.has((JSON.parse(payload.toString("utf8")) as AcceptedTurn).turnId),
+  );
 }
 
 /** Returns the statements that record events in the journal. Put them behind a statement that changes the row of the session. */

@@ -43,7 +43,7 @@ let announceTimer: NodeJS.Timeout | undefined;
 serveCalls<WriterCalls>(
   {
     recover() {
-      const { nextSegment, unreadableBytes, faults } = applier.recover();
+      const { nextSegment, unreadableBytes, faults } = applier.recover(true);
       report(faults);
       return { nextSegment, unreadableBytes };
     },

@@ -64,11 +64,11 @@ export class WriterStage {
   }
 
   /** Simulates a restart of the process. */
-  restart(): ReturnType<LogApplier["recover"]> {
+  restart(mayDefer = false): ReturnType<LogApplier["recover"]> {
     this.#end();
     this.faults.length = 0;
     ({ pool: this.pool, applier: this.applier } = this.#begin());
-    return this.applier.recover();
+    return this.applier.recover(mayDefer);
   }
 
   /** Creates a session with a file in its workspace. */
