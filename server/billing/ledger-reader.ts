@@ -1,6 +1,5 @@
 import type { CreditBalance, LedgerEntry, LedgerEntryKind } from "../../generated/gateway/types.ts";
 import { csvCell } from "../foundation/csv-cell.ts";
-import { heldWhere } from "../storage/credit-entries.ts";
 import type { SqlValue } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { fromMicros } from "./credits.ts";
@@ -39,7 +38,7 @@ export class LedgerReader {
   async balance(tenantId: string): Promise<Omit<CreditBalance, "mayGrant">> {
     await this.#storage.applyJournal({ tenantId });
     const sql = `SELECT coalesce((SELECT amount FROM credit_sums WHERE period = '' AND user_id = ''), 0) AS available,
-      (SELECT coalesce(sum(amount), 0) FROM (${heldWhere("TRUE")})) AS reserved,
+      (SELECT coalesce(sum(amount), 0) FROM credit_holds WHERE amount > 0) AS reserved,
       EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant') AS charged`;
     const [row] = await this.#storage.query<{ available: number; reserved: number; charged: number }>(
       { kind: "registry", tenantId },
