@@ -1,0 +1,191 @@
+import type { Exception } from "./statements.ts";
+
+/** Tables and partial indexes that may be scanned, because their size does not follow from how long a tenant was used. All others grow. */
+export const SMALL: ReadonlySet<string> = new Set([
+  // One row, or one for each table.
+  ...["budget", "file_totals", "flags", "progress", "session", "sqlite_sequence"],
+  // Things that people set up, one by one.
+  ...["api_keys", "automations", "integrations", "mail_domains", "roles", "room_agents", "sign_in_providers", "tenants", "webhooks"],
+  // A few rows for each person.
+  ...["invitations", "members", "memberships", "operator_invitations", "operators"],
+  // Work that is not finished, and rows that expire.
+  ...["automation_runs_open", "conversation_messages_open", "credit_holds", "files_temporary", "imported_items", "inbox_items_unread"],
+  ...[
+    "jobs_due",
+    "jobs_to_revive",
+    "pending",
+    "sessions_copying",
+    "sessions_to_recover",
+    "turns_to_run",
+    "uncharged_turns_open",
+    "uploads",
+  ],
+  // Accounts: settings, a few rows for each person, and rows that expire.
+  ...["company", "library", "ssoProvider", "account", "former_link", "user"],
+  ...["device_provider", "deviceCode", "ended_session", "failure", "sign_in_event", "used_code", "verification"],
+  // One row for each name of an event that a room limits.
+  "removed",
+]);
+
+/** Columns whose value names one thing, so that the rows with it are few. Those of a user, a room or a webhook are not. */
+export const SINGLE_KEYS: ReadonlySet<string> = new Set([
+  ...["dedupe_key", "delivery", "hash", "lane", "path", "run_id", "session_id", "source", "subject", "turn_id"],
+]);
+
+export const SQLITE_EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: "Runs when a gateway starts or takes over, in a sweep, or for a command of an operator.",
+    statements: [
+      "rooms/src/folder.ts: FROM rooms ORDER BY rowid",
+      "server/cluster/logs/session-sections.ts: FROM turns ORDER BY position",
+      "server/cluster/move/",
+      "server/cluster/operators/after-restore.ts",
+      "server/cluster/rooms/copy-statements.ts: AS removed FROM logs",
+      "server/cluster/rooms/shared-room-logs.ts: json_group_array(seq)",
+      "server/configuration/delete-tree.ts: FROM entries",
+      "server/integrations/conversations/conversation-store.ts: last_seq > shown_seq",
+      "server/integrations/conversations/conversation-store.ts: DELETE FROM conversation_messages",
+      "server/integrations/github/github-repositories.ts: 'cloning' OR",
+      "server/jobs/job-store.ts: owner IS NOT NULL",
+      "server/journal/retention.ts: DELETE FROM journal",
+      "server/rooms/room-logs.ts: AS isUnpruned",
+      "server/rooms/room-logs.ts: WHERE total > ?",
+      "server/storage/credit-entries.ts: AND TRUE GROUP BY",
+      "server/tenants/tenant-data.ts",
+      "server/tenants/tenant-store.ts: AS sessions, count(*) AS files",
+      "server/uploads/file-sweep.ts: SELECT hash FROM objects",
+      "server/uploads/uploads.ts: WHERE used_at IS NULL",
+      "server/uploads/uploads.ts: WHERE NOT ((expires_at",
+    ],
+  },
+  {
+    reason: "Builds the search index in its own thread.",
+    statements: [
+      "server/search/index/journal-indexer.ts: AS position FROM",
+      "server/search/index/session-indexer.ts: FROM said",
+      "server/search/index/vectors.ts: FROM documents WHERE id >",
+      "server/search/index/vectors.ts: DELETE FROM",
+    ],
+  },
+  {
+    reason: "The request is about everything that the statement reads: an export, a report, a whole conversation or workspace.",
+    statements: [
+      "server/billing/usage-report.ts: FROM usage",
+      "server/sessions/history/history.ts: SELECT count(*) AS messages",
+      "server/sessions/history/history.ts: WHERE type = 'session_rewound'",
+      "server/sessions/restoring/rewind-queries.ts: WITH earlier",
+      "server/transfer/export-job.ts: WHERE is_copying = 0 ORDER BY id",
+      "server/workspace/file-versions.ts: deleted FROM files",
+    ],
+  },
+  {
+    reason: "Searches for a text, or by similarity, which no index can do.",
+    statements: [
+      "server/journal/: contains_words",
+      "server/search/index/vectors.ts: WITH candidates",
+      "server/sessions/session-list.ts: contains_words",
+    ],
+  },
+  {
+    reason: "Reads one turn, or the turns of one page.",
+    statements: [
+      "server/sessions/history/conversation-events.ts: WITH turns",
+      "server/sessions/history/history.ts: WITH page",
+      "server/sessions/history/history.ts: WITH calls",
+      "server/sessions/history/history.ts: WITH deltas",
+      "server/sessions/history/history.ts: AND seq <= ? ORDER BY seq DESC LIMIT 1",
+      "server/sessions/history/history.ts: ORDER BY seq LIMIT ?",
+      "server/sessions/history/read-open-turn.ts",
+      "server/sessions/hosting/read-running-turn.ts",
+      "server/sessions/session-loader.ts: 'file_restored') LIMIT 1",
+      "server/transfer/archive/session-export.ts: ORDER BY seq DESC LIMIT 1)",
+    ],
+  },
+  {
+    reason:
+      "Reads the log of one session back to a turn, or once after loading to the last settings. An index would halve the rate of inserts.",
+    statements: [
+      "server/automations/turn-follower.ts: json ->> '$.turnId' = ?",
+      "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
+      "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
+      "server/sessions/session-builder.ts: WHERE type = ? ORDER BY seq DESC LIMIT 1",
+    ],
+  },
+  {
+    reason: "Ends within the first rows: few turns are open, and the reader of a room stops at the first old event.",
+    statements: [
+      "server/storage/room-database.ts: WHERE log = ? ORDER BY seq DESC",
+      "server/storage/session-database.ts: WHERE state IN ('running', 'ended') LIMIT 1",
+    ],
+  },
+  {
+    reason:
+      "Reads a page in the order of an index, and skips the rows that a further filter rejects. An index for each would slow down turns.",
+    statements: [
+      "server/billing/ledger-reader.ts: kind = ?",
+      "server/billing/ledger-reader.ts: created_at",
+      "server/billing/ledger-reader.ts: session_id = ? AND user_id = ?",
+      "server/sessions/session-list.ts: (updated_at, id) < (?, ?)",
+      "server/sessions/session-list.ts: archived = 0 AND project_id = ?",
+      "server/sessions/session-list.ts: archived = 0 AND cwd = ?",
+      "server/sessions/session-list.ts: (cwd IS NULL OR cwd = ?)",
+      "server/uploads/uploads.ts: WHERE number < ? AND",
+    ],
+  },
+  {
+    reason: "Reads rows of which only a limited number, or those of a limited time, are kept.",
+    statements: [
+      "rooms/src/folder.ts: AND ts > ?",
+      "server/automations/run-store.ts: DELETE FROM automation_runs WHERE automation_id = ?",
+      "server/jobs/job-requests.ts: state = 'dead'",
+      "server/jobs/jobs-operations.ts",
+      "server/notifications/inbox/inbox-store.ts: WHERE user_id = ? AND is_listed = 1",
+      "server/rooms/room-logs.ts: SET pruned_seq",
+      "server/rooms/room-logs.ts: AND ts < ? AND seq <=",
+      "server/transfer/transfer-store.ts: FROM transfers JOIN jobs",
+      "server/uploads/uploads.ts: FROM transfers WHERE created_by = ?",
+      "server/webhooks/delivery-store.ts: WHERE webhook_id = ? AND state =",
+    ],
+  },
+  {
+    reason: "Inserts one row into a table or columns that are known only at run time.",
+    statements: [
+      "server/search/index/document-writer.ts: VALUES ('flush')",
+      "server/search/index/word-tables.ts: VALUES ('merge'",
+      "server/storage/journal-entry.ts: INSERT INTO journal",
+      "server/uploads/: (?) VALUES (?)",
+    ],
+  },
+];
+
+/** Tables of PostgreSQL that may be scanned. */
+export const SMALL_IN_POSTGRES: ReadonlySet<string> = new Set(["beats", "cluster", "config_state", "gateways"]);
+
+export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: "Runs when a gateway starts or takes over, in a sweep, or for a command of an operator.",
+    statements: [
+      "server/cluster/changes/snapshots.ts: FROM snapshots ORDER BY",
+      "server/cluster/claims/adoption.ts",
+      "server/cluster/configuration/move-configuration.ts",
+      "server/cluster/identity/move-accounts.ts",
+      "server/cluster/limits/counters.ts: WHERE ends_at <= now()",
+      "server/cluster/membership/statements.ts: DELETE FROM takeovers",
+      "server/cluster/move/",
+      "server/cluster/operators/",
+      "server/cluster/tenants/tenant-remains.ts",
+    ],
+  },
+  {
+    reason: "Only the identity process creates the tables of accounts. Its statements for requests are checked in SQLite.",
+    statements: ["identity/store/postgres-"],
+  },
+  {
+    reason: "A part of other statements, with which it is checked.",
+    statements: [
+      "server/cluster/changes/change-log.ts: INSERT INTO changes (gateway, serial, body) SELECT",
+      "server/cluster/logs/log-table.ts: DELETE FROM log USING writer WHERE log_id = ANY ($12",
+      "server/cluster/logs/log-table.ts: SELECT unnest($12",
+    ],
+  },
+];

@@ -1,0 +1,52 @@
+import type pg from "pg";
+import { SMALL_IN_POSTGRES } from "./exceptions.ts";
+import type { Problem, SourceStatement } from "./statements.ts";
+
+/** A node of `EXPLAIN (FORMAT JSON)`. */
+interface Plan {
+  readonly "Node Type": string;
+  readonly "Relation Name"?: string;
+  readonly "Index Cond"?: string;
+  readonly "Recheck Cond"?: string;
+  readonly Filter?: string;
+  readonly Plans?: readonly Plan[];
+}
+
+/** The tables are empty, so the planner has to be kept from reading them whole wherever an index would do. */
+const SETTINGS = [
+  "plan_cache_mode = force_generic_plan",
+  "enable_seqscan = off",
+  "enable_hashjoin = off",
+  "enable_mergejoin = off",
+  "jit = off",
+];
+
+/** Returns the scans of whole growing tables in all texts of a statement, or the error if none of its texts can be prepared. */
+export async function postgresProblems(statement: SourceStatement, client: pg.Client): Promise<Problem[]> {
+  const scans: Problem[] = [];
+  const errors: Problem[] = [];
+  for (const text of statement.texts) {
+    try {
+      for (const table of scannedTables(await planOf(client, text))) scans.push({ statement, text, fault: `scans ${table}` });
+    } catch (error) {
+      errors.push({ statement, text, fault: `cannot be planned (${(error as Error).message})` });
+    }
+  }
+  return errors.length === statement.texts.length ? errors : scans;
+}
+
+async function planOf(client: pg.Client, sql: string): Promise<Plan> {
+  const count = Math.max(0, ...[...sql.matchAll(/\$(\d+)/g)].map(([, number]) => Number(number)));
+  await client.query(["DEALLOCATE ALL", ...SETTINGS.map((setting) => `SET ${setting}`), `PREPARE checked AS ${sql}`].join(";"));
+  const nulls = count === 0 ? "" : `(${Array(count).fill("NULL").join(", ")})`;
+  const { rows } = await client.query(`EXPLAIN (FORMAT JSON) EXECUTE checked ${nulls}`);
+  return rows[0]["QUERY PLAN"][0].Plan as Plan;
+}
+
+function scannedTables(plan: Plan, parent?: Plan): string[] {
+  const table = plan["Node Type"].endsWith("Scan") ? plan["Relation Name"] : undefined;
+  const isBounded =
+    (plan["Index Cond"] ?? plan["Recheck Cond"]) !== undefined || (parent?.["Node Type"] === "Limit" && plan.Filter === undefined);
+  const isScanned = table !== undefined && !isBounded && !SMALL_IN_POSTGRES.has(table) && !table.startsWith("pg_");
+  return [...(isScanned ? [table] : []), ...(plan.Plans ?? []).flatMap((child) => scannedTables(child, plan))];
+}

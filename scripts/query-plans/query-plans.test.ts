@@ -1,0 +1,77 @@
+import { join } from "node:path";
+import type Database from "better-sqlite3";
+import { expect, test } from "vitest";
+import { folderStorage } from "../../rooms/src/folder.ts";
+import { changeIndex } from "../../server/search/index/index-file.ts";
+import { IdentityProcess } from "../../server/testing/identity-process.ts";
+import { temporaryFolder } from "../../server/testing/temporary-folder.ts";
+import { SQLITE_EXCEPTIONS } from "./exceptions.ts";
+import { gatewaySchemas, openSchema } from "./schemas.ts";
+import { sqliteProblems } from "./sqlite-problems.ts";
+import { findStatements, isForPostgres, readSources, report } from "./statements.ts";
+
+/** Returns a function that lists the databases which the statements of a file may be meant for, the likeliest first. */
+async function openSchemas(): Promise<(path: string) => Database.Database[]> {
+  const [folder, identity] = await Promise.all([temporaryFolder(), IdentityProcess.start()]);
+  changeIndex(join(folder, "search.db"), () => undefined);
+  await folderStorage(folder).close?.();
+  const [search, embedded, accounts] = [
+    openSchema(join(folder, "search.db")),
+    openSchema(join(folder, "rooms.db")),
+    openSchema(join(identity.folder, "identity.db")),
+  ];
+  const gateway = gatewaySchemas();
+  return (path) => {
+    if (path.startsWith("identity/")) return [accounts];
+    return path.startsWith("rooms/") ? [embedded] : [...gateway, search];
+  };
+}
+
+test("no statement for SQLite reads more rows as the data grows, except those that are listed with a reason", async () => {
+  const schemasOf = await openSchemas();
+  const statements = findStatements(readSources());
+  const problems = statements.flatMap((statement) => sqliteProblems(statement, schemasOf(statement.path)));
+  // The code of clusters has statements for both, and `query-plans.cluster-test.ts` checks the others.
+  const forSqlite = problems.filter(({ statement, fault }) => !isForPostgres(statement) || fault.startsWith("scans"));
+  expect(statements.length).toBeGreaterThan(500);
+  expect(report(forSqlite, SQLITE_EXCEPTIONS)).toEqual([]);
+});
+
+/** Returns the faults in a source file with statements for a registry. */
+function faultsIn(source: string): string[] {
+  const statements = findStatements(new Map([["example.ts", source]]));
+  expect(statements).toHaveLength(1);
+  return [...new Set(statements.flatMap((statement) => sqliteProblems(statement, gatewaySchemas().slice(0, 1))).map(({ fault }) => fault))];
+}
+
+test.each([
+  ["SELECT * FROM journal WHERE sequence > ? ORDER BY sequence LIMIT 10", []],
+  ["SELECT * FROM journal WHERE sequence BETWEEN ? AND ? AND type = ?", []],
+  ["SELECT max(sequence) FROM journal", []],
+  ["DELETE FROM idempotent_requests WHERE created_at < ?", []],
+  ["SELECT * FROM members", []],
+  ["SELECT * FROM journal WHERE type = ?", ["scans journal"]],
+  ["SELECT * FROM journal WHERE sequence > ?", ["scans journal"]],
+  ["SELECT * FROM journal WHERE sequence < ? AND actor = ? ORDER BY sequence DESC LIMIT 10", ["scans journal"]],
+  ["SELECT * FROM journal ORDER BY time LIMIT 10", ["scans journal"]],
+  [
+    "SELECT * FROM (SELECT coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0) AS at) JOIN journal ON sequence > at ORDER BY sequence LIMIT 10",
+    ["scans journal"],
+  ],
+  ["SELECT count(*) FROM journal", ["scans journal by journal_by_subject"]],
+  ["SELECT key FROM idempotent_requests WHERE created_at < ?", ["scans idempotent_requests by idempotent_requests_by_age"]],
+  ["SELECT * FROM credit_ledger WHERE user_id = ? ORDER BY amount LIMIT 10", ["scans credit_ledger by credit_ledger_by_user"]],
+  ["SELECT * FROM nowhere", ["cannot be planned (no such table: nowhere)"]],
+])("the check of %s", (sql, faults) => {
+  expect(faultsIn(`query(${JSON.stringify(sql)});`)).toEqual(faults);
+});
+
+test("a statement is checked with each argument of its function, and with each of its optional conditions", () => {
+  const sql = (condition: string) => `query(\`SELECT * FROM journal WHERE \${${condition}} LIMIT 1\`)`;
+  const byArgument = `const find = (column) => ${sql('column + " = ?"')}; find("sequence");`;
+  expect(faultsIn(byArgument)).toEqual([]);
+  expect(faultsIn(`${byArgument} find("actor");`)).toEqual(["scans journal"]);
+  const byList = `const conditions = ["sequence > ?"]; ${sql('conditions.join(" AND ")')};`;
+  expect(faultsIn(byList)).toEqual([]);
+  expect(faultsIn(`${byList} if (actor) conditions.push("actor = ?");`)).toEqual(["scans journal"]);
+});

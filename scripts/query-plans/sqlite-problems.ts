@@ -1,0 +1,30 @@
+import type Database from "better-sqlite3";
+import { SINGLE_KEYS, SMALL } from "./exceptions.ts";
+import { scansOf } from "./sqlite-scans.ts";
+import type { Problem, SourceStatement } from "./statements.ts";
+
+/**
+ * Returns the scans of growing tables in all texts of a statement, or the error if none of its texts can be prepared.
+ *
+ * @param schemas the databases that it may be meant for; the first one that accepts a text counts
+ */
+export function sqliteProblems(statement: SourceStatement, schemas: readonly Database.Database[]): Problem[] {
+  const errors: string[] = [];
+  const planned = statement.texts.flatMap((text) => {
+    for (const database of schemas) {
+      try {
+        return { text, scans: scansOf(database, text) };
+      } catch (error) {
+        errors.push((error as Error).message);
+      }
+    }
+    // Branches that exclude each other can combine to a text that never runs.
+    return [];
+  });
+  if (planned.length === 0) return [{ statement, text: statement.texts[0] ?? "", fault: `cannot be planned (${errors[0]})` }];
+  return planned.flatMap(({ text, scans }) =>
+    scans
+      .filter(({ table, index, keys }) => !SMALL.has(table) && !SMALL.has(index) && !keys.some((key) => SINGLE_KEYS.has(key)))
+      .map(({ table, index }) => ({ statement, text, fault: index === table ? `scans ${table}` : `scans ${table} by ${index}` })),
+  );
+}
