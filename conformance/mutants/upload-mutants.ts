@@ -49,6 +49,9 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "rewind-while-busy", rule: "WS-REWIND-2", about: "Reports another error while a turn runs." }, (frame) =>
     frame["type"] === "error" && frame["messageType"] === "rewind_session" ? changed(frame, { code: "INVALID_STATE" }) : frame,
   ),
+  onServerFrame({ name: "rewind-hides-what-it-left", rule: "WS-REWIND-4", about: "Does not name the files that it has left." }, (frame) =>
+    frame["type"] === "session_rewound" && frame["pathsLeft"] !== undefined ? changed(frame, { pathsLeft: [] }) : frame,
+  ),
   onServerFrame({ name: "restore-is-silent", rule: "WS-REWIND-3", about: "Does not report the new version." }, (frame) =>
     frame["type"] === "file_restored" ? changed(frame, { iteration: 1 }) : frame,
   ),

@@ -74,6 +74,8 @@ export const LIMITS = {
   workspaceFiles: 20000,
   /** Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. In bytes. */
   turnVersionBytes: 2147483648,
+  /** Maximum number of paths in a `session_rewound`. In entries. */
+  rewindPaths: 20,
   /** Maximum number of entries in a `file_list`. In entries. */
   listedFiles: 5000,
   /** Maximum size of an event. Longer output of an agent is truncated and marked as such. In bytes. */

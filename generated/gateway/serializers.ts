@@ -1701,6 +1701,7 @@ function logSessionState(value: LogBody<SessionState>, head: string): string {
 function logSessionRewound(value: LogBody<SessionRewound>, head: string): string {
   let json = "{\"type\":\"session_rewound\"" + head + ",\"fromTurnId\":\"" + value.fromTurnId + "\",\"afterSeq\":" + jsonNumber(value.afterSeq) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.filesLeft !== undefined) json += ",\"filesLeft\":" + jsonNumber(value.filesLeft);
+  if (value.pathsLeft !== undefined) json += ",\"pathsLeft\":" + (JSON.stringify(value.pathsLeft) ?? "null");
   return json + "}";
 }
 
@@ -1894,6 +1895,7 @@ function logUsageUpdated(value: LogBody<UsageUpdated>, head: string): string {
 function logFileChanged(value: LogBody<FileChanged>, head: string): string {
   let json = "{\"type\":\"file_changed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"path\":" + JSON.stringify(value.path) + ",\"iteration\":" + jsonNumber(value.iteration) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"change\":\"" + value.change + "\"";
   if (value.baseline !== undefined) json += ",\"baseline\":" + serializeFileBaseline(value.baseline);
+  if (value.earlier !== undefined) json += ",\"earlier\":\"" + value.earlier + "\"";
   return json + "}";
 }
 

@@ -78,11 +78,11 @@ const DURABLE: [type: string, fields: string, turn: Turn][] = [
   ["settings.updated", "modes options userId?", "none"],
   ["queue.updated", "order changed? withdrawn? userId", "none"],
   ["usage.updated", "inputTokens outputTokens cachedInputTokens? models? cost? creditsReserved? creditsSpent?", "one"],
-  ["file_changed", "path iteration size hash change baseline?", "one"],
+  ["file_changed", "path iteration size hash change baseline? earlier?", "one"],
   ["files_skipped", "count reason", "one"],
   ["agent.starting", "elapsedMs output?", "maybe"],
   ["file_restored", "path iteration size hash change baseline? userId", "none"],
-  ["session_rewound", "fromTurnId afterSeq filesLeft? userId", "none"],
+  ["session_rewound", "fromTurnId afterSeq filesLeft? pathsLeft? userId", "none"],
   ["context.restored", "how messages leftOut? reason?", "one"],
 ];
 

@@ -70,7 +70,10 @@ export class SessionBuilder {
       readLastEvent: isNew ? undefined : (type) => this.#lastEvent(record.id, type),
       findTurn: isNew ? undefined : (clientTurnId) => this.#findTurn(record.id, clientTurnId),
       credits: creditsFor(record, tenantId),
-      onTurn: (turnId) => onTurn(tenantId, record, turnId),
+      onTurn: (turnId) => {
+        files.noteTurnStart();
+        return onTurn(tenantId, record, turnId);
+      },
       onActivity: (session) => onActivity(tenantId, session),
       onQueued: (...queued) => onQueued(record.id, ...queued),
       now,
@@ -134,7 +137,7 @@ export class SessionBuilder {
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const provided = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal });
     // Without a baseline, the first turn reports the files as created.
-    await files.captureFirstBaseline(signal).catch((error: unknown) => warn("storing the first versions of files failed", error));
+    await files.prepareForAgent(signal).catch((error: unknown) => warn("storing the first versions of files failed", error));
     return {
       sessionId,
       provisions: provided,

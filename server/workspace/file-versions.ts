@@ -4,10 +4,11 @@ import type { FileChanged, FileRestored, FilesSkipped } from "../../generated/ga
 import type { LogBody } from "../../generated/runtime/handler-types.ts";
 import type { Storage } from "../storage/storage.ts";
 import { BaselinePack } from "./baseline-pack.ts";
+import { EarlierState, fileSystemTime } from "./earlier-state.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
 import { readPlacedSkills } from "./placed-skills.ts";
-import { listPresentFiles, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
+import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
 import { VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
@@ -35,6 +36,8 @@ export interface FileVersionsOptions {
   hasRunTurns: boolean;
 }
 
+type ListedFile = readonly [path: string, file: PresentFile];
+
 interface FileRow {
   path: string;
   iteration: number;
@@ -57,6 +60,10 @@ export class FileVersions {
   readonly #blobs: VersionBlobs;
   readonly #pack: BaselinePack;
   #known: Map<string, KnownFile> | undefined;
+  /** The latest listing of the whole workspace; undefined if there is none, or if it is outdated. */
+  #listing: PresentFiles | undefined;
+  /** Result of `fileSystemTime` at the start of the latest turn. */
+  #turnStartedAt: Promise<number> = Promise.resolve(0);
   #hasRunTurns: boolean;
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -70,9 +77,17 @@ export class FileVersions {
     if (isNew) this.#known = new Map();
   }
 
-  /** Calls `captureBaseline` for the whole workspace, unless a turn has run. */
-  async captureFirstBaseline(stop: AbortSignal): Promise<void> {
-    if (!this.#hasRunTurns) await this.captureBaseline("", stop);
+  /** Records the start of a turn. Files from before it are not its own. */
+  noteTurnStart(): void {
+    this.#turnStartedAt = fileSystemTime(this.#storage.layout.session(this.#sessionId));
+  }
+
+  /** Records which files exist, and their content unless a turn has run. Call it before an agent starts. */
+  async prepareForAgent(stop: AbortSignal): Promise<void> {
+    if (!this.#hasRunTurns) return this.captureBaseline("", stop);
+    await this.#serialize(async () => {
+      this.#listing ??= await this.#list();
+    });
   }
 
   /**
@@ -87,37 +102,14 @@ export class FileVersions {
       const start = normalizePath(folder);
       await resolveInside(this.#workspace, start);
       const known = await this.#knownFiles();
-      const listing = await listPresentFiles(this.#workspace, await this.#ignoredFolders(), start);
-      const { present } = listing;
-      const changed = [...present].filter(([path, { stamp }]) => stamp === null || known.get(path)?.stamp !== stamp);
-      const added = await this.#pack.add(
-        changed.map(([path]) => path),
-        {
-          openFile: (path) => openInside(this.#workspace, path).catch(nullIfOutside),
-          isKnown: (path, hash) => isNewest(known.get(path), hash),
-          stop,
-        },
-      );
-      for (const [path, version] of added) {
-        if (!isNewest(known.get(path), version.hash)) {
-          known.set(path, {
-            ...version,
-            iteration: nextUnreported(known.get(path)),
-            deleted: false,
-            stamp: present.get(path)?.stamp ?? null,
-          });
-        }
-      }
+      const listing = await this.#list(start);
+      this.#listing = start === "" ? listing : undefined;
       const removed: string[] = [];
       for (const [path, file] of known) {
         const isInFolder = start === "" || path.startsWith(`${start}/`);
         if (isInFolder && !file.deleted && (await this.#isDeleted(path, listing))) removed.push(path);
       }
-      for (const path of removed) forget(known, path);
-      if (added.size === 0 && removed.length === 0) return;
-      // Forks from before a change need the version that the change has replaced.
-      const replaced = [...(await this.#pack.readIndex())].filter(([path]) => known.has(path) && known.get(path)?.offset === undefined);
-      await this.#pack.writeIndex([...replaced, ...[...known].flatMap(toPackEntry)]);
+      await this.#addToBaseline(changedFiles(listing, known), removed, stop);
     });
   }
 
@@ -130,17 +122,23 @@ export class FileVersions {
     this.#hasRunTurns = true;
     return this.#serialize(async () => {
       const known = await this.#knownFiles();
-      const listing = await listPresentFiles(this.#workspace, await this.#ignoredFolders());
-      const { present, isWhole } = listing;
+      const earlier = await this.#earlierState();
+      this.#listing = undefined;
+      const listing = await this.#list();
+      this.#listing = listing;
       const skipped = new SkippedCount();
-      if (!isWhole) skipped.add("files");
-      const changed = [...present].filter(([path, { stamp }]) => stamp === null || known.get(path)?.stamp !== stamp);
+      if (!listing.isWhole) skipped.add("files");
+      let changed = changedFiles(listing, known);
+      // A file that only came into view is not a change of the turn. If it cannot be recorded as a baseline, it is reported after all.
+      const uncovered = changed.filter(([path, file]) => earlier?.isUncovered(path, file));
+      const recorded = await this.#addToBaseline(uncovered, [], stop).catch((error: NodeJS.ErrnoException) => void reasonOf(error));
+      changed = changed.filter(([path]) => !recorded?.has(path));
       let bytes = 0;
       for (let at = 0; at < changed.length; at += CONCURRENCY) {
         if (stop.aborted) skipped.add("stopped", changed.length - at);
         else if (bytes > LIMITS.turnVersionBytes) skipped.add("bytes", changed.length - at);
         if (stop.aborted || bytes > LIMITS.turnVersionBytes) break;
-        const captures = changed.slice(at, at + CONCURRENCY).map(([path, { stamp }]) => this.#capture(path, stamp).catch(reasonOf));
+        const captures = changed.slice(at, at + CONCURRENCY).map(([path, file]) => this.#capture(path, file, earlier).catch(reasonOf));
         for (const outcome of await Promise.all(captures)) {
           if (typeof outcome === "string") skipped.add(outcome);
           else if (outcome !== null) report.changed(outcome);
@@ -160,19 +158,20 @@ export class FileVersions {
       await this.#knownFiles();
       const found = await withEntry(this.#workspace, normalizePath(given), {}, async ({ path, facts }) => ({ path, facts }));
       if (!found?.facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(found.path))) return null;
-      return this.#capture(found.path, presentFile(found.facts).stamp);
+      const outcome = await this.#capture(found.path, presentFile(found.facts), await this.#earlierState());
+      return outcome === "unreadable" ? null : outcome;
     });
   }
 
   /**
    * Restores stored versions of files.
    *
-   * @param commit records the restore. `left` is the number of files whose version is not stored. If it throws, nothing is changed.
+   * @param commit records the restore. `left` has the paths whose version is not stored. If it throws, nothing is changed.
    */
   restore(
     targets: readonly RestoreTarget[],
     options: RestoreOptions,
-    commit: (changes: RestoredFile[], left: number) => Promise<void>,
+    commit: (changes: RestoredFile[], left: string[]) => Promise<void>,
     warn: (message: string, error: unknown) => void,
   ): Promise<void> {
     return this.#serialize(async () => {
@@ -184,8 +183,10 @@ export class FileVersions {
         const file = restoredVersion(target, last);
         if (file !== null) restored.push({ ...file, ...(await this.#reportBaseline(last)) });
       }
+      const stagedTargets = new Set(staged.targets);
+      const left = targets.flatMap((target) => (stagedTargets.has(target) ? [] : [target.path]));
       try {
-        await commit(restored, targets.length - staged.targets.length);
+        await commit(restored, left);
       } catch (error) {
         await staged.discard();
         throw error;
@@ -194,6 +195,8 @@ export class FileVersions {
         known.set(path, { iteration, size, hash, deleted: change === "deleted", stamp: null });
       }
       await staged.apply(warn);
+      // Without a listing, the next turn only records less about the files that it creates.
+      this.#listing = await this.#list().catch(() => undefined);
     });
   }
 
@@ -216,6 +219,38 @@ export class FileVersions {
     return known;
   }
 
+  async #list(start = ""): Promise<PresentFiles> {
+    return listPresentFiles(this.#workspace, await this.#ignoredFolders(), start);
+  }
+
+  async #earlierState(): Promise<EarlierState | undefined> {
+    return this.#listing && new EarlierState(this.#listing, await this.#turnStartedAt);
+  }
+
+  /** Records versions and removals without events. Returns the versions that it has added, by path. */
+  async #addToBaseline(files: readonly ListedFile[], removed: readonly string[], stop: AbortSignal): Promise<ReadonlyMap<string, unknown>> {
+    const known = await this.#knownFiles();
+    const added = await this.#pack.add(
+      files.map(([path]) => path),
+      {
+        openFile: (path) => openInside(this.#workspace, path).catch(nullIfOutside),
+        isKnown: (path, hash) => isNewest(known.get(path), hash),
+        stop,
+      },
+    );
+    for (const [path, { stamp }] of files) {
+      const version = added.get(path);
+      if (version === undefined || isNewest(known.get(path), version.hash)) continue;
+      known.set(path, { ...version, iteration: nextUnreported(known.get(path)), deleted: false, stamp });
+    }
+    for (const path of removed) forget(known, path);
+    if (added.size === 0 && removed.length === 0) return added;
+    // Forks from before a change need the version that the change has replaced.
+    const replaced = [...(await this.#pack.readIndex())].filter(([path]) => known.has(path) && known.get(path)?.offset === undefined);
+    await this.#pack.writeIndex([...replaced, ...[...known].flatMap(toPackEntry)]);
+    return added;
+  }
+
   async #ignoredFolders(): Promise<IgnoredFolders> {
     const placed = await readPlacedSkills(this.#storage.layout, this.#sessionId);
     return new IgnoredFolders(
@@ -231,11 +266,15 @@ export class FileVersions {
     return reason !== "unreadable" && !listing.present.has(path);
   }
 
-  async #capture(path: string, stamp: string | null): Promise<FileChange | null> {
-    const known = this.#known?.get(path);
+  async #capture(path: string, found: PresentFile, state: EarlierState | undefined): Promise<FileChange | "unreadable" | null> {
+    const files = await this.#knownFiles();
+    const known = files.get(path);
+    const { stamp } = found;
     const file = await openInside(this.#workspace, path).catch(nullIfOutside);
-    // The file was deleted, or replaced by a link that leads out of the workspace.
-    if (file === null) return null;
+    if (file === null) {
+      // The file may also have been deleted, or replaced by a link that leads out of the workspace.
+      return !state?.isUntouched(found) && (await statWorkspaceEntry(this.#workspace, path))?.isFile() ? "unreadable" : null;
+    }
     const kept = await this.#blobs.keep(file, known?.deleted ? undefined : known?.hash);
     if (known !== undefined && isNewest(known, kept.hash)) {
       known.stamp = stamp;
@@ -244,8 +283,9 @@ export class FileVersions {
     const iteration = (known?.iteration ?? 0) + 1;
     const change = known === undefined || known.deleted ? "created" : "modified";
     const reported = await this.#reportBaseline(known);
-    this.#known?.set(path, { ...kept, iteration, deleted: false, stamp });
-    return { path, iteration, ...kept, change, ...reported };
+    const earlier = change === "created" ? state?.earlierOf(path, found, files) : undefined;
+    files.set(path, { ...kept, iteration, deleted: false, stamp });
+    return { path, iteration, ...kept, change, ...reported, ...(earlier === undefined ? {} : { earlier }) };
   }
 
   async #captureDeletion(path: string, file: KnownFile): Promise<FileChange> {
@@ -263,6 +303,11 @@ export class FileVersions {
     if (content !== null) await this.#blobs.keepBytes(content);
     return { baseline: { size, hash } };
   }
+}
+
+/** Returns the files of a listing that may differ from their newest version. */
+function changedFiles({ present }: PresentFiles, known: ReadonlyMap<string, KnownFile>): ListedFile[] {
+  return [...present].filter(([path, { stamp }]) => stamp === null || known.get(path)?.stamp !== stamp);
 }
 
 /** Counts the files whose version could not be stored, by reason. */

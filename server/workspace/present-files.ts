@@ -22,6 +22,8 @@ export interface PresentFile {
   readonly size: number;
   /** Creation time in milliseconds, which a move keeps; null if the file system does not record it. */
   readonly createdAt: number | null;
+  /** Time of the last change of the content, in milliseconds. */
+  readonly modifiedAt: number;
   /** Time of the last change of content, name or mode, in milliseconds. */
   readonly changedAt: number;
 }
@@ -129,6 +131,7 @@ export function presentFile({ ino, size, mtimeMs, ctimeMs, birthtimeMs }: Stats)
     inode: ino,
     size,
     createdAt: birthtimeMs > 0 && !isBackdated ? birthtimeMs : null,
+    modifiedAt: mtimeMs,
     changedAt: ctimeMs,
   };
 }

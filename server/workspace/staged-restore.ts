@@ -1,11 +1,12 @@
-import { constants } from "node:fs";
-import { copyFile, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { constants, createWriteStream } from "node:fs";
+import { copyFile, link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
+import { pipeline } from "node:stream/promises";
 import { whenNotHeld } from "../foundation/work-guard.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import type { Layout } from "../storage/layout.ts";
 import { moveToWorkspace, removeFromWorkspace } from "./workspace.ts";
-import { nullIfMissing, resolveInside } from "./workspace-path.ts";
+import { nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
 
 /** State of a file after a restore. */
 export interface RestoreTarget {
@@ -14,6 +15,10 @@ export interface RestoreTarget {
   readonly size: number;
   /** Hash of a stored version; null to delete the file. */
   readonly hash: string | null;
+  /** File of the workspace that has the content, if no version of it is stored. Another target has to delete or replace it. */
+  readonly source?: string;
+  /** Links and empty folders that are removed, in this order, to make room for the file. */
+  readonly obstacles?: readonly string[];
 }
 
 /** Additional effects of a restore. */
@@ -52,17 +57,18 @@ export class StagedRestore {
     this.targets = plan.targets;
   }
 
-  /** Copies the stored versions. Omits those that are missing, and files outside of the workspace. */
+  /** Copies the stored versions. Omits those that are missing. */
   static async stage(layout: Layout, sessionId: string, given: readonly RestoreTarget[], options: RestoreOptions): Promise<StagedRestore> {
     const folder = layout.restoring(sessionId);
     await rm(folder, { recursive: true, force: true });
     await mkdir(folder, { recursive: true });
     const targets: RestoreTarget[] = [];
     for (const target of given) {
-      if (!(await isInside(layout.workspace(sessionId), target.path))) continue;
       const copy = join(folder, String(targets.length));
+      if (target.source !== undefined) await stageWorkspaceFile(layout.workspace(sessionId), target.source, copy);
       const copied =
         target.hash === null ||
+        target.source !== undefined ||
         (await copyFile(layout.blob(sessionId, target.hash), copy, constants.COPYFILE_FICLONE).catch(nullIfMissing)) !== null;
       if (copied) targets.push(target);
     }
@@ -93,7 +99,8 @@ export class StagedRestore {
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
     // A deleted file may be in the place of a folder that is needed.
     for (const { path, hash } of this.targets) if (hash === null) await attempt(removeFile(workspace, path));
-    for (const [index, { path, hash }] of this.targets.entries()) {
+    for (const [index, { path, hash, obstacles = [] }] of this.targets.entries()) {
+      for (const obstacle of obstacles) await attempt(removeObstacle(workspace, obstacle));
       if (hash !== null) await attempt(moveToWorkspace(workspace, path, join(this.#layout.restoring(this.#sessionId), String(index))));
     }
     await this.discard();
@@ -108,19 +115,23 @@ export class StagedRestore {
   }
 }
 
-async function isInside(workspace: string, path: string): Promise<boolean> {
-  try {
-    await resolveInside(workspace, path);
-    return true;
-  } catch (error) {
-    if (error instanceof GatewayError) return false;
-    throw error;
-  }
+/** Gives a file of the workspace a second name outside of it, or copies it if the file system has no hard links. */
+async function stageWorkspaceFile(workspace: string, path: string, staged: string): Promise<void> {
+  await withEntry(workspace, path, { follows: "none" }, ({ location }) => link(location, staged).catch(() => undefined));
+  if ((await lstat(staged).catch(nullIfMissing))?.isFile()) return;
+  await rm(staged, { force: true });
+  const file = await openInside(workspace, path, { follows: "none" });
+  if (file === null) throw new GatewayError("FILE_NOT_FOUND", "A file was removed while it was being restored. Try again.");
+  await pipeline(file.createReadStream(), createWriteStream(staged, { flags: "wx" }));
+}
+
+async function removeObstacle(workspace: string, path: string): Promise<void> {
+  if (!(await removeFromWorkspace(workspace, path, "link", "none"))) await removeFromWorkspace(workspace, path, "folder", "none");
 }
 
 /** Deletes a file, and the folders that are empty then. Follows no link, behind which another file would be. */
 async function removeFile(workspace: string, path: string): Promise<void> {
-  await removeFromWorkspace(workspace, path, "file", "none");
+  if ((await removeFromWorkspace(workspace, path, "file", "none").catch(nullIfOutside)) === null) return;
   let parent = posix.dirname(path);
   while (parent !== "." && (await removeFromWorkspace(workspace, parent, "folder", "none"))) parent = posix.dirname(parent);
 }

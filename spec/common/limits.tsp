@@ -113,6 +113,9 @@ enum Limit {
   /** Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. */
   @unit("bytes") turnVersionBytes: 2147483648,
 
+  /** Maximum number of paths in a `session_rewound`. */
+  @unit("entries") rewindPaths: 20,
+
   /** Maximum number of entries in a `file_list`. */
   @unit("entries") listedFiles: 5000,
 

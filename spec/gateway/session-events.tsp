@@ -177,9 +177,12 @@ model SessionRewound {
   /** `seq` of the last event before that turn; 0 if there is none. */
   afterSeq: Count;
 
-  /** Number of files that keep their content, because the earlier one is not stored. Absent if there are none. */
+  /** Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none. */
   @minValue(1)
   filesLeft?: safeint;
+
+  /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
+  pathsLeft?: WorkspacePath[];
 
   /** User who took the turns back. */
   userId: UserId;

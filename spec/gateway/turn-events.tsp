@@ -531,7 +531,7 @@ model UsageUpdated {
  * A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,
  * `node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.
  * `files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,
- * for example those of a cloned repository, are reported when a turn changes them.
+ * for example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.
  */
 @event
 @durable
@@ -554,6 +554,13 @@ model FileChanged {
 
   /** Version before this change. Present if no event has reported it. */
   baseline?: FileBaseline;
+
+  /**
+   * State of a created file before the turn. Absent if the gateway has not recorded it.
+   * - `absent`: the file did not exist. A rewind deletes it.
+   * - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
+   */
+  earlier?: "absent" | "unknown";
 }
 
 /** Any event of a session's log. */

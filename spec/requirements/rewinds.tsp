@@ -13,4 +13,7 @@ enum RewindRules {
 
   /** After `restore_file` the newest version of the file has the content of the given one, and everyone receives `file_restored`. */
   `WS-REWIND-3`,
+
+  /** `rewind_session` does not delete a file whose state before the given turn is unknown, and `session_rewound` reports the file. */
+  `WS-REWIND-4`,
 }

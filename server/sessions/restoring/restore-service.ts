@@ -1,5 +1,6 @@
 import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { SessionRewound } from "../../../generated/gateway/types.ts";
 import { canonicalId } from "../../request/authorize.ts";
 import { GatewayError } from "../../request/gateway-error.ts";
 import { type Keep, keepNothing } from "../../storage/kept-answer.ts";
@@ -10,7 +11,8 @@ import { normalizePath, resolveInside } from "../../workspace/workspace-path.ts"
 import type { Query } from "../history/history.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
-import { filesToRewind, startOfTurn } from "./rewind-queries.ts";
+import { planRewind } from "./rewind-plan.ts";
+import { countUnversionedChanges, startOfTurn, type TurnStart } from "./rewind-queries.ts";
 
 export interface RestoreServiceOptions {
   storage: Storage;
@@ -40,15 +42,17 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
     await persisted(session, (onRecorded) =>
       session.betweenTurns(true, async () => {
         const { query, start } = await this.#startOf(turnId, session);
-        const afterSeq = start - 1;
+        const afterSeq = start.seq - 1;
+        const plan = await planRewind(this.#options.storage.layout, session.record.id, query, start);
+        const unversioned = await countUnversionedChanges(query);
         const { userId } = membership;
         const options = { afterSeq: session.log.lastSeq, forgetsAgent: true };
         await session.restoreFiles(
-          await filesToRewind(query, afterSeq),
+          plan.targets,
           options,
           async (files, left) => {
             session.append([
-              { type: "session_rewound", fromTurnId: turnId, afterSeq, userId, ...(left === 0 ? {} : { filesLeft: left }) },
+              { type: "session_rewound", fromTurnId: turnId, afterSeq, userId, ...leftFields([...plan.left, ...left], unversioned) },
               ...files.map((file) => ({ type: "file_restored" as const, ...file, userId })),
             ]);
             session.log.keepAnswer(keep(turnId));
@@ -83,7 +87,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
           [target],
           { afterSeq: session.log.lastSeq, forgetsAgent: false },
           async (files, left) => {
-            if (left > 0) {
+            if (left.length > 0) {
               throw new GatewayError("FILE_TOO_LARGE", `The content is not stored: it exceeds ${LIMITS.iterationBytes} bytes.`);
             }
             session.append(files.map((file) => ({ type: "file_restored" as const, ...file, userId: membership.userId })));
@@ -99,7 +103,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   }
 
   /** @throws GatewayError NOT_FOUND if the conversation has no such turn */
-  async #startOf(turnId: string, { record: { id: sessionId }, log }: SessionRuntime): Promise<{ query: Query; start: number }> {
+  async #startOf(turnId: string, { record: { id: sessionId }, log }: SessionRuntime): Promise<{ query: Query; start: TurnStart }> {
     const { storage } = this.#options;
     await storage.applyJournal({ sessionId });
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
@@ -111,6 +115,17 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   #warnOf({ session, membership }: SessionCall): (message: string, error: unknown) => void {
     return (message, error) => this.#options.warn(membership.tenantId, session.record.id, message, error);
   }
+}
+
+/**
+ * Returns the fields of `session_rewound` for the files that a rewind has left alone.
+ *
+ * @param unnamed number of further files
+ */
+function leftFields(paths: readonly string[], unnamed: number): Pick<SessionRewound, "filesLeft" | "pathsLeft"> {
+  const named = [...new Set(paths)].sort();
+  if (named.length + unnamed === 0) return {};
+  return { filesLeft: named.length + unnamed, ...(named.length === 0 ? {} : { pathsLeft: named.slice(0, LIMITS.rewindPaths) }) };
 }
 
 /**

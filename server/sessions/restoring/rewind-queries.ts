@@ -1,35 +1,77 @@
-import type { RestoreTarget } from "../../workspace/staged-restore.ts";
+import type { FileChanged } from "../../../generated/gateway/types.ts";
 import { CONVERSATION, type Query } from "../history/history.ts";
 
+/** A file that has changed after an event. */
+export interface ChangedFile {
+  readonly path: string;
+  /** Hash of the newest version; null if the file is deleted. */
+  readonly newest: string | null;
+  /** Hash of the version at the event; null if no event has reported one. */
+  readonly hash: string | null;
+  /** Size of that version in bytes. */
+  readonly size: number;
+  /** `earlier` of the first change after the event; null if it was not recorded. */
+  readonly earlier: NonNullable<FileChanged["earlier"]> | null;
+  /** Hash of the version that the first change has produced. */
+  readonly firstHash: string;
+  /** Size of that version in bytes. */
+  readonly firstSize: number;
+}
+
+/** Start of a turn. */
+export interface TurnStart {
+  readonly seq: number;
+  /** Unix milliseconds. */
+  readonly ts: number;
+}
+
 const START = `
-  SELECT seq FROM ${CONVERSATION} WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
+  SELECT seq, json ->> '$.ts' AS ts FROM ${CONVERSATION}
+  WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
 /**
- * Files that differ from their state at an event. That is the state after the last change up to the event, or the baseline of the first
- * change after it. Of the rows of a path, SQLite returns the columns of the one with the highest or lowest `seq`.
+ * The state of a file at an event is that after the last change up to the event, or the baseline of the first change after it. Of the rows
+ * of a path, SQLite returns the columns of the one with the highest or lowest `seq`.
  */
 const CHANGED = `
   WITH earlier AS (
-      SELECT json ->> '$.path' AS path, json ->> '$.hash' AS hash, json ->> '$.size' AS size, json ->> '$.change' AS change, max(seq)
+      SELECT json ->> '$.path' AS path, iif(json ->> '$.change' = 'deleted', NULL, json ->> '$.hash') AS hash, json ->> '$.size' AS size,
+        max(seq)
       FROM events WHERE seq <= ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path'),
     later AS (
-      SELECT json ->> '$.path' AS path, json ->> '$.baseline.hash' AS hash, json ->> '$.baseline.size' AS size, min(seq)
-      FROM events WHERE seq > ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path'),
-    states AS (
-      SELECT files.path, files.hash AS newest, files.deleted,
-        coalesce(later.hash, earlier.hash) AS hash, coalesce(later.size, earlier.size) AS size,
-        later.hash IS NULL AND coalesce(earlier.change, 'deleted') = 'deleted' AS absent
-      FROM files LEFT JOIN earlier USING (path) LEFT JOIN later USING (path))
-  SELECT path, CASE WHEN absent THEN NULL ELSE hash END AS hash, CASE WHEN absent THEN 0 ELSE size END AS size
-  FROM states WHERE deleted <> absent OR (NOT absent AND newest <> hash) ORDER BY path`;
+      SELECT json ->> '$.path' AS path, type, json, min(seq)
+      FROM events WHERE seq > ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path')
+  SELECT path, iif(files.deleted, NULL, files.hash) AS newest,
+    coalesce(json ->> '$.baseline.hash', earlier.hash) AS hash, coalesce(json ->> '$.baseline.size', earlier.size, 0) AS size,
+    CASE WHEN json ->> '$.change' <> 'created' THEN 'unknown' WHEN type = 'file_restored' THEN 'absent' ELSE json ->> '$.earlier' END
+      AS earlier,
+    json ->> '$.hash' AS firstHash, json ->> '$.size' AS firstSize
+  FROM later JOIN files USING (path) LEFT JOIN earlier USING (path) ORDER BY path`;
 
-/** Returns the `seq` of the event that starts a turn of the conversation; null if there is no such turn. */
-export async function startOfTurn(query: Query, turnId: string): Promise<number | null> {
-  const [row] = await query<{ seq: number }>(START, [turnId]);
-  return row?.seq ?? null;
+/** The reports of skipped files from the last turn that starts before an event on. */
+const SKIPPED = `
+  SELECT seq, json ->> '$.reason' AS reason, json ->> '$.count' AS count FROM events WHERE type = 'files_skipped'
+    AND seq > coalesce((SELECT seq FROM events WHERE seq <= ? AND type = 'turn_started' ORDER BY seq DESC LIMIT 1), 0)`;
+
+/** Returns the start of a turn of the conversation; null if there is no such turn. */
+export async function startOfTurn(query: Query, turnId: string): Promise<TurnStart | null> {
+  const [row] = await query<TurnStart>(START, [turnId]);
+  return row ?? null;
 }
 
-/** Returns the changes that bring the files of a session back to their state at an event. */
-export function filesToRewind(query: Query, seq: number): Promise<RestoreTarget[]> {
-  return query<RestoreTarget>(CHANGED, [seq, seq]);
+/** Returns the files that have changed after an event, by path. */
+export function filesChangedAfter(query: Query, seq: number): Promise<ChangedFile[]> {
+  return query<ChangedFile>(CHANGED, [seq, seq]);
+}
+
+/** Whether the workspace may have had files without a version at an event. */
+export async function hadSkippedFiles(query: Query, seq: number): Promise<boolean> {
+  const rows = await query<{ seq: number; reason: string }>(SKIPPED, [seq]);
+  return rows.some((row) => row.seq <= seq || row.reason === "files");
+}
+
+/** Returns the number of files that the last turn has changed without a new version, as far as they were counted. */
+export async function countUnversionedChanges(query: Query): Promise<number> {
+  const rows = await query<{ reason: string; count: number }>(SKIPPED, [Number.MAX_SAFE_INTEGER]);
+  return rows.reduce((sum, { reason, count }) => (reason === "files" ? sum : sum + count), 0);
 }

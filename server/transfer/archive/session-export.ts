@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { logHead, serializeDurable } from "../../../generated/gateway/serializers.ts";
@@ -51,7 +51,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const skills = existsSync(layout.placedSkills(id)) ? await readPlacedSkills(layout, id) : [];
   const emptyFolders = existsSync(layout.workspace(id))
     ? visitWorkspace(
-        join(realpathSync.native(layout.session(id)), "workspace"),
+        layout.workspace(id),
         { skipped: new Set(skills.map(({ folder }) => folder)), prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
         {
           file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable),

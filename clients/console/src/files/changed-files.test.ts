@@ -3,11 +3,18 @@ import type { DurableEvent } from "../../../typescript/src/index.ts";
 import { advance, EMPTY_VIEW } from "../../../typescript/src/view/index.ts";
 import { changesOf } from "./changed-files.ts";
 
-type Change = [turn: number, path: string, change: "created" | "modified" | "deleted", iteration: number, hash?: string];
+type Change = [
+  turn: number,
+  path: string,
+  change: "created" | "modified" | "deleted",
+  iteration: number,
+  hash?: string,
+  earlier?: "unknown",
+];
 
 function viewOf(...changes: Change[]) {
   let seq = 0;
-  const events = changes.map(([turn, path, change, iteration, hash = `${path} ${iteration}`]) => {
+  const events = changes.map(([turn, path, change, iteration, hash = `${path} ${iteration}`, earlier]) => {
     const turnId = `turn ${turn}`;
     return {
       type: "file_changed",
@@ -20,6 +27,7 @@ function viewOf(...changes: Change[]) {
       iteration,
       size: change === "deleted" ? 0 : 1,
       hash,
+      earlier,
     } as DurableEvent;
   });
   return advance(EMPTY_VIEW, events);
@@ -61,4 +69,12 @@ test("a new file with the content of a deleted one is the renamed file, once", (
 test("without changes there are none", () => {
   expect(changesOf(EMPTY_VIEW, false)).toEqual([]);
   expect(changesOf(EMPTY_VIEW, true)).toEqual([]);
+});
+
+test("a file that may have existed is not new", () => {
+  const view = viewOf([1, "kept", "created", 1, "a", "unknown"], [1, "gone", "created", 1, "b", "unknown"], [2, "gone", "deleted", 1]);
+  expect(changesOf(view, false).sort((one, other) => one.path.localeCompare(other.path))).toEqual([
+    { path: "gone", from: 1, to: null, size: 0, isEarlierUnknown: true },
+    { path: "kept", from: null, to: 1, size: 1, isEarlierUnknown: true },
+  ]);
 });

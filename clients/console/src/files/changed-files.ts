@@ -6,8 +6,10 @@ export interface FileChange {
   readonly path: string;
   /** Earlier path, if the file was renamed. The version `from` belongs to it. */
   readonly oldPath?: string;
-  /** Null if the file did not exist before. */
+  /** Null if the file did not exist before, or had no version. */
   readonly from: number | null;
+  /** Present if the file may have existed without a version. */
+  readonly isEarlierUnknown?: true;
   /** Null if the file was deleted. */
   readonly to: number | null;
   /** Size of the latest version in bytes; 0 if the file was deleted. */
@@ -26,6 +28,9 @@ export function changesOf({ files, turns }: SessionView, ofLastTurn: boolean): F
     const old = renamed.get(path);
     const to = change === "deleted" ? null : last.iteration;
     if (old !== undefined) return [{ path, oldPath: old.path, from: old.last.iteration, to, size: last.size }];
+    if (change !== "created" && file.first.change === "created") {
+      return [{ path, from: to === null ? last.iteration : null, to, size: last.size, isEarlierUnknown: true }];
+    }
     return [{ path, from: before(file), to, size: last.size }];
   });
 }

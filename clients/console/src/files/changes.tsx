@@ -103,7 +103,7 @@ function EarlierChanges({ sessionId }: { sessionId: string }): JSX.Element {
 
 type ChangeProperties = Omit<FileChange, "oldPath"> & { readonly sessionId: string; readonly oldPath: string | undefined };
 
-const Change = memo(({ sessionId, path, oldPath, from, to, size }: ChangeProperties) => {
+const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknown }: ChangeProperties) => {
   const { value, problem } = useLoaded(
     () =>
       Promise.all([
@@ -112,7 +112,8 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size }: ChangePropert
       ]),
     [sessionId, path, oldPath, from, to],
   );
-  const note = oldPath !== undefined ? text.renamedFrom(oldPath) : to === null ? text.changes.deleted : undefined;
+  const unknown = isEarlierUnknown ? text.earlierUnknown : undefined;
+  const note = oldPath !== undefined ? text.renamedFrom(oldPath) : to === null ? text.changes.deleted : unknown;
   const versions = (
     <Link to={{ page: "file", sessionId, path }} class="quiet">
       {text.versions}

@@ -178,7 +178,7 @@ export class OpenSession {
 
   #receive(event: ViewEvent): void {
     if (event.type === "session_rewound" && event.filesLeft !== undefined && event.seq > this.#syncedAt) {
-      showProblem(text.filesLeft(event.filesLeft));
+      showProblem(text.filesLeft(event.filesLeft, event.pathsLeft ?? []));
     }
     this.#queue.push(event);
     this.#update();

@@ -156,8 +156,8 @@ export const text = {
   takeBackWhy: "Returns the conversation and the files to the time before this turn",
   reallyTakeBack: (later: number) =>
     `Take back this turn${later === 0 ? "" : ` and ${count(later, "later one", "later ones")}`}? The files return to the time before it, too, if their earlier content is stored.`,
-  filesLeft: (files: number) =>
-    `${count(files, "file keeps its", "files keep their")} newer content, because the earlier one is not stored. See “Changes”.`,
+  filesLeft: (files: number, paths: readonly string[]) =>
+    `${count(files, "file was", "files were")} left unchanged, because the earlier content is unknown or not stored${paths.length === 0 ? "." : `: ${paths.join(", ")}${paths.length < files ? ", …" : ""}`}`,
   copy: "Copy",
   copied: "Copied",
   cannotCopy: "This browser does not let the page copy. Select the text instead.",
@@ -195,6 +195,7 @@ export const text = {
 
   // Files
   newFile: "new",
+  earlierUnknown: "earlier content unknown",
   unchanged: "unchanged",
   emptyFile: "Empty",
   earlierFailed: (reason: string) => `Earlier turns were not loaded. ${reason}`,

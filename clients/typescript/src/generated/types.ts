@@ -1313,7 +1313,7 @@ export interface FileBaseline {
  * A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,
  * `node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.
  * `files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,
- * for example those of a cloned repository, are reported when a turn changes them.
+ * for example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.
  */
 export interface FileChanged {
   type: "file_changed";
@@ -1333,6 +1333,12 @@ export interface FileChanged {
   change: "created" | "modified" | "deleted";
   /** Version before this change. Present if no event has reported it. */
   baseline?: FileBaseline;
+  /**
+   * State of a created file before the turn. Absent if the gateway has not recorded it.
+   * - `absent`: the file did not exist. A rewind deletes it.
+   * - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
+   */
+  earlier?: "absent" | "unknown";
 }
 
 /** Reply to `read_file` and `file_at_iteration`. */
@@ -4529,8 +4535,10 @@ export interface SessionRewound {
   fromTurnId: TurnId;
   /** `seq` of the last event before that turn; 0 if there is none. */
   afterSeq: Count;
-  /** Number of files that keep their content, because the earlier one is not stored. Absent if there are none. */
+  /** Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none. */
   filesLeft?: number;
+  /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
+  pathsLeft?: WorkspacePath[];
   /** User who took the turns back. */
   userId: UserId;
 }

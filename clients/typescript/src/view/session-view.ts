@@ -250,8 +250,9 @@ export function titleOf({ title, name, id }: ToolItem): string {
   return title ?? name ?? id;
 }
 
-/** Returns the effect of all changes to a file together; null if it was created and deleted again. */
+/** Returns the effect of all changes to a file together; null if it was created and deleted again. A file that may have existed is not new. */
 export function changeOf({ first, last }: ChangedFile): FileChanged["change"] | null {
-  if (first.change === "created") return last.change === "deleted" ? null : "created";
+  const mayHaveExisted = first.type === "file_changed" && first.earlier === "unknown";
+  if (first.change === "created" && !mayHaveExisted) return last.change === "deleted" ? null : "created";
   return last.change === "deleted" ? "deleted" : "modified";
 }

@@ -111,6 +111,9 @@ WORKSPACE_FILES: Final = 20000
 TURN_VERSION_BYTES: Final = 2147483648
 """Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. In bytes."""
 
+REWIND_PATHS: Final = 20
+"""Maximum number of paths in a `session_rewound`. In entries."""
+
 LISTED_FILES: Final = 5000
 """Maximum number of entries in a `file_list`. In entries."""
 

@@ -2564,7 +2564,7 @@ class FileChanged(TypedDict):
     """A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,
     `node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.
     `files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,
-    for example those of a cloned repository, are reported when a turn changes them.
+    for example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.
     """
 
     type: Literal["file_changed"]
@@ -2584,6 +2584,11 @@ class FileChanged(TypedDict):
     """Kind of change."""
     baseline: NotRequired[FileBaseline]
     """Version before this change. Present if no event has reported it."""
+    earlier: NotRequired[Literal["absent", "unknown"]]
+    """State of a created file before the turn. Absent if the gateway has not recorded it.
+    - `absent`: the file did not exist. A rewind deletes it.
+    - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
+    """
 
 
 class QueueUpdated(TypedDict):
@@ -2673,7 +2678,9 @@ class SessionRewound(TypedDict):
     afterSeq: Count
     """`seq` of the last event before that turn; 0 if there is none."""
     filesLeft: NotRequired[int]
-    """Number of files that keep their content, because the earlier one is not stored. Absent if there are none."""
+    """Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none."""
+    pathsLeft: NotRequired[list[WorkspacePath]]
+    """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
     userId: UserId
     """User who took the turns back."""
 
