@@ -1,4 +1,4 @@
-import { closeSync, constants, existsSync, lstatSync, open, openSync, readlinkSync, realpathSync } from "node:fs";
+import { closeSync, constants, existsSync, lstatSync, open, openSync, readlinkSync, realpathSync, type Stats } from "node:fs";
 import { lstat, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -70,9 +70,33 @@ export class OpenFolder {
     return this.#descriptor === null ? join(this.location, name) : `${this.location}/${name}`;
   }
 
+  /** Opens a folder in this one. Fails with ENOTDIR if it is a link. */
+  async child(name: string): Promise<OpenFolder> {
+    return this.#ownChild(name, await OpenFolder.openUnlessLink(this.entry(name)));
+  }
+
+  /** Like `child`, for worker threads. */
+  childSync(name: string): OpenFolder {
+    return this.#ownChild(name, OpenFolder.openUnlessLinkSync(this.entry(name)));
+  }
+
+  #ownChild(name: string, child: OpenFolder): OpenFolder {
+    if (this.#descriptor === null && child.path !== this.entry(name)) throw notFolder();
+    return child;
+  }
+
   /** On systems without descriptors, fails with ENOTDIR if a link has entered the path since the folder was opened. */
   assertInPlace(): void {
     if (this.#descriptor === null && realpathSync.native(this.path) !== this.path) throw notFolder();
+  }
+
+  /** Like `assertInPlace`, but also fails if a file that was opened by the path of an entry is not that entry. */
+  assertOpened(location: string, opened: Stats): void {
+    if (this.#descriptor !== null) return;
+    this.assertInPlace();
+    const { ino, dev } = lstatSync(location);
+    this.assertInPlace();
+    if (ino !== opened.ino || dev !== opened.dev) throw notFolder();
   }
 
   /** Runs a function, and closes the folder. */

@@ -19,7 +19,7 @@ export async function removeTree(root: string): Promise<void> {
   const isLink = await removal.attempt(async () => (await lstat(root)).isSymbolicLink());
   do {
     removal.movedUp = 0;
-    if (!isLink) await removal.empty(root, 1);
+    if (!isLink) await removal.empty(OpenFolder.openUnlessLink(root), 1);
   } while (removal.movedUp > 0);
   await removal.attempt(() => (isLink ? unlink(root) : rmdir(root)));
   if (removal.failure !== undefined) throw removal.failure;
@@ -35,18 +35,18 @@ class Removal {
     this.#root = root;
   }
 
-  async empty(location: string, depth: number): Promise<void> {
+  async empty(opening: Promise<OpenFolder>, depth: number): Promise<void> {
     await this.attempt(() =>
-      withWritable(location, async (folder) => {
+      withWritable(opening, async (folder) => {
         for (const entry of await readdir(folder.location, { withFileTypes: true })) {
           const path = folder.entry(entry.name);
           if (!entry.isDirectory()) {
             await this.attempt(() => unlink(path));
           } else if (depth < DEPTH) {
-            await this.empty(path, depth + 1);
+            await this.empty(folder.child(entry.name), depth + 1);
             await this.attempt(() => rmdir(path));
           } else {
-            await this.attempt(() => this.#moveUp(path));
+            await this.attempt(() => this.#moveUp(folder, entry.name));
           }
         }
       }),
@@ -63,16 +63,16 @@ class Removal {
     }
   }
 
-  async #moveUp(location: string): Promise<void> {
+  async #moveUp(parent: OpenFolder, name: string): Promise<void> {
     // Moving a folder requires write permission for it.
-    await withWritable(location, () => rename(location, join(this.#root, randomUUID())));
+    await withWritable(parent.child(name), () => rename(parent.entry(name), join(this.#root, randomUUID())));
     this.movedUp++;
   }
 }
 
-/** Opens a folder, gives its owner all permissions, and calls a function with it. */
-async function withWritable(location: string, use: (folder: OpenFolder) => Promise<void>): Promise<void> {
-  await (await OpenFolder.openUnlessLink(location)).use(async (folder) => {
+/** Gives the owner of a folder all permissions, calls a function with the folder, and closes it. */
+async function withWritable(opening: Promise<OpenFolder>, use: (folder: OpenFolder) => Promise<void>): Promise<void> {
+  await (await opening).use(async (folder) => {
     // Ignore a failure: the next call reports it if it matters.
     await chmod(folder.location, 0o700).catch(() => undefined);
     await use(folder);

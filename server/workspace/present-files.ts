@@ -1,6 +1,7 @@
-import type { Stats } from "node:fs";
-import { lstat, readdir } from "node:fs/promises";
+import { lstat as lstatWithCallback, type Stats } from "node:fs";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { OpenFolder } from "../foundation/open-folder.ts";
 import type { IgnoredFolders } from "./ignored-folders.ts";
@@ -12,6 +13,9 @@ const TIME_STEP_MS = 2000;
 const CONCURRENCY = 16;
 /** Maximum length of an absolute path on Linux, in bytes. Through an open folder, longer ones can be reached. */
 const PATH_BYTES = 4095;
+
+/** Takes less CPU time than the `lstat` of `node:fs/promises`. */
+const lstat = promisify(lstatWithCallback);
 
 /** Metadata of a regular file. */
 export interface PresentFile {

@@ -111,8 +111,9 @@ export function openInside(workspace: string, path: string, options: Pick<EntryO
     const file = facts?.isFile() ? await open(location, READ_ENTRY).catch(nullIfMissing) : null;
     if (file === null) return null;
     try {
-      folder.assertInPlace();
-      if ((await file.stat()).isFile()) return file;
+      const opened = await file.stat();
+      folder.assertOpened(location, opened);
+      if (opened.isFile()) return file;
     } catch (error) {
       await file.close();
       return nullIfMissing(error as NodeJS.ErrnoException);

@@ -3,7 +3,7 @@ import { constants, type Stats } from "node:fs";
 import { chmod, copyFile, lstat, open, readdir, rename, rmdir, unlink, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../generated/gateway/types.ts";
-import { OpenFolder } from "../foundation/open-folder.ts";
+import type { OpenFolder } from "../foundation/open-folder.ts";
 import { whenNotHeld } from "../foundation/work-guard.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import {
@@ -58,7 +58,7 @@ async function walk(
     const type = facts.isDirectory() ? "directory" : facts.isSymbolicLink() ? "link" : "file";
     entries.push({ path, type, size: type === "directory" ? 0 : facts.size, modifiedAt: facts.mtime.toISOString() });
     const isOpened = type === "directory" && depth > 1 && (await options.opens(path));
-    const inner = isOpened ? await OpenFolder.openUnlessLink(folder.entry(name)).catch(nullIfMissing) : null;
+    const inner = isOpened ? await folder.child(name).catch(nullIfMissing) : null;
     await inner?.use(() => walk(inner, path, depth - 1, options, entries));
   }
 }

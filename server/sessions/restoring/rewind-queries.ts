@@ -50,8 +50,9 @@ const CHANGED = `
 
 /** The reports of skipped files from the last turn that starts before an event on. */
 const SKIPPED = `
-  SELECT seq, json ->> '$.reason' AS reason, json ->> '$.count' AS count FROM events WHERE type = 'files_skipped'
-    AND seq > coalesce((SELECT seq FROM events WHERE seq <= ? AND type = 'turn_started' ORDER BY seq DESC LIMIT 1), 0)`;
+  WITH earlier AS (SELECT seq FROM events WHERE seq <= ? AND type = 'turn_started' ORDER BY seq DESC LIMIT 1)
+  SELECT seq, json ->> '$.reason' AS reason, json ->> '$.count' AS count FROM events
+  WHERE seq > coalesce((SELECT seq FROM earlier), 0) AND type = 'files_skipped'`;
 
 /** Returns the start of a turn of the conversation; null if there is no such turn. */
 export async function startOfTurn(query: Query, turnId: string): Promise<TurnStart | null> {

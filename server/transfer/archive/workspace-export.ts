@@ -30,8 +30,8 @@ export interface WorkspaceOptions {
  */
 export function visitWorkspace(workspace: string, options: WorkspaceOptions, visitor: WorkspaceVisitor): string[] {
   const empty: string[] = [];
-  const visitFolder = (location: string, at: string): void => {
-    const folder = unlessMissing(() => OpenFolder.openUnlessLinkSync(location));
+  const visitFolder = (open: () => OpenFolder, at: string): void => {
+    const folder = unlessMissing(open);
     try {
       const children = folder && unlessMissing(() => readdirSync(folder.location, { withFileTypes: true }));
       if (children === null && at !== "") visitor.leftOut(at, "The folder cannot be read.");
@@ -47,7 +47,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
     if (child.isDirectory() && (CACHES.has(child.name) || options.skipped.has(path))) return false;
     const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(folder, path, child));
     if (defect !== null) visitor.leftOut(path, defect);
-    else if (child.isDirectory()) visitFolder(folder.entry(child.name), path);
+    else if (child.isDirectory()) visitFolder(() => folder.childSync(child.name), path);
     return defect === null;
   };
   /** Returns why the file was left out; null if it was not. */
@@ -57,7 +57,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
     if (file === null) return UNREADABLE;
     try {
       const facts = fstatSync(file);
-      if (!facts.isFile() || unlessMissing(() => folder.assertInPlace()) === null) return UNREADABLE;
+      if (!facts.isFile() || unlessMissing(() => folder.assertOpened(folder.entry(child.name), facts)) === null) return UNREADABLE;
       if (facts.size > options.maxFileBytes) return `The file exceeds the maximum size of ${options.maxFileBytes} bytes.`;
       visitor.file(path, readPieces(file, facts.size), (facts.mode & EXECUTABLE) !== 0);
       return null;
@@ -65,7 +65,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
       closeSync(file);
     }
   };
-  visitFolder(workspace, "");
+  visitFolder(() => OpenFolder.openUnlessLinkSync(workspace), "");
   return empty;
 }
 
