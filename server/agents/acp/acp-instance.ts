@@ -13,6 +13,7 @@ import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, describeExit, explain } from "./agent-failure.ts";
 import { AgentLog } from "./agent-log.ts";
+import { SessionWriter } from "./agent-memory.ts";
 import { AgentPrompts } from "./agent-prompts.ts";
 import { AgentSetup } from "./agent-setup.ts";
 import { AgentStream } from "./agent-stream.ts";
@@ -85,6 +86,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #authentication: Authentication;
   #session: OpenSession | null = null;
   #restorer: ContextRestorer | null = null;
+  #writer: SessionWriter | null = null;
   #turn: AcpTurn | null = null;
   #lastTurn: AcpTurn | null = null;
   /** Settles when the last turn has ended. */
@@ -178,7 +180,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const progress = new StartProgress(this.#lastOutput, this.#context.starting);
     try {
       this.#session = await Promise.race([opened, died]);
-      this.#restorer = new ContextRestorer(this.#context, this.#session);
+      const { stored } = this.#session;
+      this.#writer = new SessionWriter(this.#context, stored);
+      this.#restorer = new ContextRestorer(this.#context, this.#session, this.#writer);
+      if (stored.cost !== undefined) this.#usage.cost.continueFrom(stored.cost);
       if (this.#session.isFormer) this.#replayedAt = performance.now();
     } catch (error) {
       // If the process has exited, report that instead of the closed connection.
@@ -229,6 +234,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#pending.passTo(turn);
     const outcome = this.#runner.run(turn, input === null ? null : () => this.#blocksOf(turn, input)).finally(async () => {
       const { isUsed } = hosted;
+      this.#writer?.setCost(this.#usage.cost.state);
       const closed = hosted.close();
       if (isUsed) await this.#unlessExited(closed, RELEASE_MS);
       turn.end("The turn ended before the tool call was completed.");
@@ -237,8 +243,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#lastTurn = turn;
       this.#terminals.output = null;
     });
-    this.#running = outcome.catch(() => undefined);
-    return outcome;
+    // Store the total before the turn is charged, so that no later process counts it again.
+    const stored = outcome.finally(() => this.#writer?.written);
+    this.#running = stored.catch(() => undefined);
+    return stored;
   }
 
   cancel(): void {
@@ -299,11 +307,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#usage.replay(update);
       return;
     }
+    if (this.#session?.isFormer === true && this.#turn === null && this.#lastTurn === null) this.#usage.replay(update);
     if (this.#prompts.isPrompted) this.#restorer?.taken();
     const isActive = showsActivity(update);
     if (this.#turn !== null) {
       if (isActive) this.#turn.recordActivity();
       this.#turn.mapper.update(update);
+      if (isRecord(update) && update["sessionUpdate"] === "usage_update") this.#writer?.setCost(this.#usage.cost.state);
     } else if (isActive && !this.#isShuttingDown && !this.#isReplaying() && this.#lastTurn?.mapper.isRepeated(update) !== true) {
       this.#pending.add(update);
       this.#requestTurn();

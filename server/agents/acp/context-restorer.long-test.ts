@@ -5,6 +5,7 @@ import { startTestGateway } from "../../testing/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { type AgentEvent, type AgentMemory, type MessageHistory, NO_PROVISIONS } from "../runtime/agent-runtime.ts";
 import { checkLog } from "../testing/session-log.ts";
+import { SessionWriter } from "./agent-memory.ts";
 import { ContextRestorer } from "./context-restorer.ts";
 import type { OpenSession } from "./handshake.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
@@ -27,10 +28,20 @@ function memoryOf(initial: string | null): AgentMemory & { text: string | null }
 function restorerOf(session: Partial<OpenSession> = {}, conversation: MessageHistory = ONE_MESSAGE, instructions = "") {
   const memory = memoryOf(null);
   const notes: string[] = [];
-  const opened = { sessionId: "s", promptCapabilities: {}, isFormer: false, reason: "It is new.", attempts: 0, ...session };
+  const opened = {
+    sessionId: "s",
+    promptCapabilities: {},
+    isFormer: false,
+    reason: "It is new.",
+    attempts: 0,
+    stored: { acpSessionId: "s" },
+    ...session,
+  };
+  const warn = (message: string) => notes.push(message);
   const restorer = new ContextRestorer(
-    { conversation, memory, provisions: { ...NO_PROVISIONS, instructions }, warn: (message) => notes.push(message) },
+    { conversation, provisions: { ...NO_PROVISIONS, instructions }, warn },
     opened,
+    new SessionWriter({ memory, warn }, opened.stored),
   );
   const complete = async (text: string) => {
     const events: AgentEvent[] = [];
@@ -133,7 +144,7 @@ test("instructions come with each prompt until the agent has taken them, and aga
   expect((await complete("two")).texts).toEqual(["two"]);
   await expect.poll(() => memory.text).toContain("instructions");
   const { instructions = "" } = JSON.parse(memory.text ?? "") as { instructions?: string };
-  const reopened = { isFormer: true, instructions };
+  const reopened = { isFormer: true, stored: { acpSessionId: "s", instructions } };
   expect((await restorerOf(reopened, nothing, "Be kind.").complete("three")).texts).toEqual(["three"]);
   expect((await restorerOf(reopened, nothing, "Be brief.").complete("three")).texts).toEqual(["Be brief.", "three"]);
   expect((await restorerOf({}, ONE_MESSAGE, "Be kind.").complete("four")).texts).toEqual([

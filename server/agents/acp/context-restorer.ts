@@ -3,7 +3,7 @@ import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { safeMessage } from "../../security/error-message.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../runtime/agent-runtime.ts";
-import { type StoredSession, storeSession } from "./agent-memory.ts";
+import type { SessionWriter, StoredSession } from "./agent-memory.ts";
 import type { OpenSession } from "./handshake.ts";
 import { retell } from "./retelling.ts";
 
@@ -12,7 +12,7 @@ const MAX_ATTEMPTS = 5;
 
 type ContextRestored = Extract<AgentEvent, { type: "context.restored" }>;
 
-type RestorerContext = Pick<AgentContext, "memory" | "provisions" | "warn"> & { readonly conversation: MessageHistory };
+type RestorerContext = Pick<AgentContext, "provisions" | "warn"> & { readonly conversation: MessageHistory };
 
 /** Additions to the first prompt of an agent's process. */
 interface Restoration {
@@ -30,6 +30,7 @@ interface Restoration {
 export class ContextRestorer {
   readonly #context: RestorerContext;
   readonly #session: OpenSession;
+  readonly #writer: SessionWriter;
   #attempts: number;
   /** `due` until a prompt was prepared, then `sent` until the agent responds. */
   #phase: "due" | "sent" | "done" = "due";
@@ -37,13 +38,13 @@ export class ContextRestorer {
   #knownInstructions: string | undefined;
   /** Hash of the instructions that a prompt has included since the agent responded. */
   #sentInstructions: string | undefined;
-  #writing: Promise<void> = Promise.resolve();
 
-  constructor(context: RestorerContext, session: OpenSession) {
+  constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter) {
     this.#context = context;
     this.#session = session;
+    this.#writer = writer;
     this.#attempts = session.attempts;
-    this.#knownInstructions = session.instructions;
+    this.#knownInstructions = session.stored.instructions;
   }
 
   /**
@@ -122,9 +123,7 @@ export class ContextRestorer {
   }
 
   #store(state: Pick<StoredSession, "attempts"> = {}): void {
-    const { memory, warn } = this.#context;
     const known = this.#knownInstructions === undefined ? {} : { instructions: this.#knownInstructions };
-    const session: StoredSession = { acpSessionId: this.#session.sessionId, ...state, ...known };
-    this.#writing = this.#writing.then(() => storeSession(memory, session, warn));
+    this.#writer.setContext({ ...state, ...known });
   }
 }

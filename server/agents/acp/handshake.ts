@@ -12,7 +12,7 @@ import { isRecord } from "../../foundation/is-record.ts";
 import { ownVersion } from "../../foundation/own-version.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { agentErrorOf, asksForAuthentication } from "./agent-failure.ts";
-import { readStoredSession, storeSession } from "./agent-memory.ts";
+import { formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
 import { objectsOf, textField } from "./json-fields.ts";
 import { usableServers } from "./mcp-servers.ts";
 
@@ -34,8 +34,8 @@ export interface OpenSession {
   readonly reason: string;
   /** Number of times the earlier conversation was sent to former processes without a response. */
   readonly attempts: number;
-  /** Hash of the instructions that the session contains. Absent if there are none. */
-  readonly instructions?: string;
+  /** State of the session in the agent's memory. */
+  readonly stored: StoredSession;
 }
 
 /** Authenticates with an agent that requires it. */
@@ -99,13 +99,14 @@ export async function openSession(
     if (stored?.attempts !== undefined) {
       reason = "The agent's former process exited before it had received the conversation.";
     } else if (stored !== null) {
-      const { acpSessionId: sessionId, instructions } = stored;
+      const { acpSessionId: sessionId } = stored;
       const reopen = reopening(agent, initialized, { ...opening, sessionId });
       try {
         if (reopen !== null) {
+          const cost = stored.cost ?? formerCostOf(await conversation.cost().catch(() => null));
           await authentication.run(reopen);
-          const known = instructions === undefined ? {} : { instructions };
-          return { sessionId, promptCapabilities, isFormer: true, reason: "", attempts: 0, ...known };
+          const known = cost === undefined ? stored : { ...stored, cost };
+          return { sessionId, promptCapabilities, isFormer: true, reason: "", attempts: 0, stored: known };
         }
       } catch (error) {
         reason = `The agent failed to reopen its former session: ${agentErrorOf(error, "AGENT_UNAVAILABLE").message}`;
@@ -120,8 +121,9 @@ export async function openSession(
     if (sessionId === undefined) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent opened a session without an ID." });
     const attempts = stored?.attempts ?? 0;
     const knowsAll = (await conversation.count().catch(() => null)) === 0;
-    await storeSession(memory, { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }) }, warn);
-    return { sessionId, promptCapabilities, isFormer: false, reason, attempts };
+    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }) };
+    await storeSession(memory, fresh, warn);
+    return { sessionId, promptCapabilities, isFormer: false, reason, attempts, stored: fresh };
   } catch (error) {
     throw agentErrorOf(error, "AGENT_UNAVAILABLE");
   }

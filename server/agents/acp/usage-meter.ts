@@ -2,11 +2,10 @@ import type { Cost } from "../../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../../foundation/decimal.ts";
 import { isRecord } from "../../foundation/is-record.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
+import { COST_PLACES, CostCounter } from "./cost-counter.ts";
 import type { Fields } from "./json-fields.ts";
 import { addReported, count, type ReportedUsage, reportedUsage, sum } from "./reported-usage.ts";
 
-/** Number of decimal places of a cost. */
-const PLACES = 12;
 /** Larger amounts are considered errors, and would have no precise fraction. */
 const MAX_AMOUNT = 1e12;
 const CURRENCY_LENGTH = 16;
@@ -16,15 +15,12 @@ type UsageEvent = Extract<AgentEvent, { type: "usage.updated" }>;
 /**
  * Calculates the usage of each turn from the reports of an agent.
  *
- * `usage_update` reports the tokens in the context and the total cost of the session. The cost of a turn is the increase of the
- * session's total cost. Until the response to the prompt reports the actual tokens, they are estimated: each request to the model
- * reads the whole context, and all but what was added since the last request comes from the cache.
+ * `usage_update` reports the tokens in the context and the total cost of the session. Until the response to the prompt reports the
+ * actual tokens, they are estimated: each request to the model reads the whole context, and all but what was added since the last request
+ * comes from the cache.
  */
 export class UsageMeter {
-  /** Latest total cost of the session. */
-  #total: Cost | null = null;
-  /** Total cost of the session at the start of the turn. */
-  #before: Cost | null = null;
+  readonly cost = new CostCounter();
   #contextTokens = 0;
   /** Sum of the contexts of the turn's earlier requests. */
   #earlierTokens = 0;
@@ -35,7 +31,7 @@ export class UsageMeter {
   #last = "";
 
   beginTurn(): void {
-    this.#before = this.#total;
+    this.cost.beginTurn();
     this.#contextTokens = 0;
     this.#earlierTokens = 0;
     this.#isNextRequest = false;
@@ -45,7 +41,8 @@ export class UsageMeter {
 
   /** Handles a replayed update, whose cost was already reported by the former process. */
   replay(update: unknown): void {
-    if (isRecord(update) && update["sessionUpdate"] === "usage_update") this.#total = costOf(update["cost"]) ?? this.#total;
+    const total = isRecord(update) && update["sessionUpdate"] === "usage_update" ? costOf(update["cost"]) : undefined;
+    if (total !== undefined) this.cost.replay(total);
   }
 
   /** Handles the end of a tool call: the agent will send its result to the model in another request. */
@@ -61,20 +58,21 @@ export class UsageMeter {
       this.#isNextRequest = false;
       this.#contextTokens = context;
     }
-    this.#total = costOf(cost) ?? this.#total;
+    const total = costOf(cost);
+    if (total !== undefined) this.cost.report(total);
     return this.#event();
   }
 
   /** Handles the response to a prompt. Returns undefined if nothing has changed. */
   prompt(response: Fields): UsageEvent | undefined {
     const usage = reportedUsage(response);
-    if (usage === undefined) return undefined;
-    this.#told = addReported(this.#told, usage);
-    return this.#event();
+    if (usage !== undefined) this.#told = addReported(this.#told, usage);
+    this.cost.answered(response["stopReason"] === "end_turn" && (this.#told ?? this.#estimate()).inputTokens > 0);
+    return usage === undefined && this.#last === "" ? undefined : this.#event();
   }
 
   #event(): UsageEvent | undefined {
-    const cost = this.#turnCost();
+    const cost = this.cost.turn;
     const event: UsageEvent = { type: "usage.updated", ...(this.#told ?? this.#estimate()), ...(cost === undefined ? {} : { cost }) };
     const key = JSON.stringify(event);
     if (key === this.#last) return undefined;
@@ -87,15 +85,6 @@ export class UsageMeter {
     const cachedInputTokens = this.#earlierTokens;
     return { inputTokens, outputTokens: 0, ...(cachedInputTokens === 0 ? {} : { cachedInputTokens }) };
   }
-
-  #turnCost(): Cost | undefined {
-    if (this.#total === null) return undefined;
-    const { amount, currency } = this.#total;
-    const before = this.#before?.currency === currency ? toScaled(this.#before.amount, PLACES) : 0n;
-    const risen = toScaled(amount, PLACES) - before;
-    // The total decreases if the agent restarts its count.
-    return { amount: risen < 0n ? amount : fromScaled(risen, PLACES), currency };
-  }
 }
 
 /** Converts a number to decimal text with up to 12 places. Returns undefined if it is not a valid amount. */
@@ -103,7 +92,7 @@ export function decimalOf(amount: unknown): string | undefined {
   if (typeof amount !== "number" || !(amount >= 0) || amount >= MAX_AMOUNT) return undefined;
   // A double has 15 reliable digits. Further ones are artefacts of the binary representation.
   const digits = amount.toPrecision(15);
-  return fromScaled(toScaled(digits.includes("e") ? amount.toFixed(18) : digits, PLACES), PLACES);
+  return fromScaled(toScaled(digits.includes("e") ? amount.toFixed(18) : digits, COST_PLACES), COST_PLACES);
 }
 
 function costOf(cost: unknown): Cost | undefined {

@@ -2,6 +2,7 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type {
   AgentCommand,
+  Cost,
   HistoryMessage,
   InlineAttachment,
   Media,
@@ -183,6 +184,8 @@ export interface MessageHistory {
 export interface Conversation extends MessageHistory {
   /** Returns the events after `afterSeq` in their order; only the latest ones if all of them exceed `maxBytes`. */
   events(afterSeq: number, maxBytes: number): Promise<ConversationEvent[]>;
+  /** Returns the sum of the costs that the agent's latest process has reported; null if there are none. */
+  cost(): Promise<Cost | null>;
   /** Reads a file that an event links to by its `url`; null if it does not belong to the session. */
   file(url: string): Promise<Buffer | null>;
 }

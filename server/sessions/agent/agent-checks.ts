@@ -84,7 +84,7 @@ function contextOf(given: GivenContext): AgentContext {
     commandsChanged: ignore,
     activityStarted: ignore,
     memory: { read: async () => null, write: async () => undefined },
-    conversation: { count: async () => 0, newest: async () => [], events: async () => [], file: async () => null },
+    conversation: { count: async () => 0, newest: async () => [], events: async () => [], cost: async () => null, file: async () => null },
     keepFile: async () => null,
     starting: ignore,
     warn: ignore,

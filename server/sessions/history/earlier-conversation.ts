@@ -1,11 +1,18 @@
-import type { HistoryMessage } from "../../../generated/gateway/types.ts";
+import type { Cost, HistoryMessage } from "../../../generated/gateway/types.ts";
 import type { Conversation, ConversationEvent } from "../../agents/runtime/agent-runtime.ts";
+import { addCost } from "../../storage/session-totals.ts";
 import type { Storage } from "../../storage/storage.ts";
 import { readLinkedFile } from "../../workspace/kept-files.ts";
 import { readConversationEvents } from "./conversation-events.ts";
 import { countMessagesBefore, type Query, readHistoryBefore, readTurnStartAt } from "./history.ts";
 
 const PAGE_MESSAGES = 100;
+
+/** Last reported cost of each turn since the agent's process was last replaced. */
+const COSTS = `
+  SELECT max(seq), json ->> '$.cost.amount' AS amount, json ->> '$.cost.currency' AS currency FROM events
+  WHERE seq > coalesce((SELECT seq FROM events WHERE type IN ('context.restored', 'session_rewound') ORDER BY seq DESC LIMIT 1), 0)
+    AND type = 'usage.updated' AND amount IS NOT NULL GROUP BY json ->> '$.turnId'`;
 
 /** The conversation of a session without the running turn. */
 export class EarlierConversation implements Conversation {
@@ -40,6 +47,12 @@ export class EarlierConversation implements Conversation {
   async events(afterSeq: number, maxBytes: number): Promise<ConversationEvent[]> {
     const query = await this.#upToDate();
     return readConversationEvents(query, afterSeq, await endOfConversation(query), maxBytes);
+  }
+
+  async cost(): Promise<Cost | null> {
+    const query = await this.#upToDate();
+    const costs = await query<Cost>(COSTS, []);
+    return costs.reduce<Cost | null>((sum, { amount, currency }) => addCost(sum, { amount, currency }), null);
   }
 
   file(url: string): Promise<Buffer | null> {

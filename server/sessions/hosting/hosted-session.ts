@@ -304,7 +304,7 @@ export class HostedSession {
       const content = (await ask("file")(url)) as string | null;
       return content === null ? null : Buffer.from(content, "base64");
     };
-    const conversation = { count: ask("count"), newest: ask("newest"), events: ask("events"), file } as Conversation;
+    const conversation = { count: ask("count"), newest: ask("newest"), events: ask("events"), cost: ask("cost"), file } as Conversation;
     return {
       sessionId,
       provisions,

@@ -278,6 +278,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
 /** Runs a method of a conversation. Files are sent as base64. */
 async function askConversation(conversation: Conversation, [method, ...args]: readonly unknown[]): Promise<unknown> {
   if (method === "file") return (await conversation.file(args[0] as string))?.toString("base64") ?? null;
+  if (method === "cost") return conversation.cost();
   if (method === "events") return conversation.events(...(args as Parameters<Conversation["events"]>));
   return method === "count" ? conversation.count() : conversation.newest(args[0] as number);
 }

@@ -41,7 +41,7 @@ export async function testContext(fields: Partial<AgentContext> = {}): Promise<{
         remembered = text;
       },
     },
-    conversation: { count: async () => 0, newest: async () => [], events: async () => [], file: async () => null },
+    conversation: { count: async () => 0, newest: async () => [], events: async () => [], cost: async () => null, file: async () => null },
     mcpServers: [],
     host: () => null,
     activityStarted: () => undefined,
