@@ -16,6 +16,8 @@ const LOG: DurableEventBody[] = [
   { type: "tool_call_start", turnId: "t1", toolCallId: "a", toolName: "read" },
   { type: "permission_requested", turnId: "t1", requestId: "p", toolCallId: "a", title: "May I?", options },
   { type: "thinking.start", turnId: "t1" },
+  { type: "usage.updated", turnId: "t1", inputTokens: 5, outputTokens: 0 },
+  { type: "usage.updated", turnId: "t1", inputTokens: 9, outputTokens: 1, creditsSpent: "1" },
   { type: "turn_stopped", turnId: "t1", partialText: "", usage },
   { type: "turn_started", turnId: "t2", text: "again", userId: "ada" },
   { type: "thinking.start", turnId: "t2" },

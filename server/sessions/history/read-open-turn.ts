@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { OpenTurn } from "../state/open-turn.ts";
+import type { UsageUpdated } from "../../../generated/gateway/types.ts";
+import { type OpenTurn, usageIn } from "../state/open-turn.ts";
 import type { OpenRequest } from "../state/session-state.ts";
 import type { Query } from "./history.ts";
 
@@ -29,16 +30,20 @@ const THOUGHT = `
     sized AS (SELECT seq, text, sum(octet_length(text)) OVER (ORDER BY seq) - octet_length(text) AS earlier FROM pieces)
   SELECT text FROM sized WHERE earlier <= ? ORDER BY seq`;
 
+const LAST_USAGE = "SELECT json FROM events WHERE seq > ? AND type = 'usage.updated' ORDER BY seq DESC LIMIT 1";
+
 /** Returns the turn that has no end in the log, with its unfinished work; null if there is none. Reads only the events of that turn. */
 export async function readOpenTurn(query: Query): Promise<OpenTurn | null> {
   const [last] = await query<{ seq: number; type: string; turnId: string }>(LAST_BOUNDARY, []);
   if (last?.type !== "turn_started") return null;
   const started = await query<{ kind: string; id: string; json: string | null }>(STARTED, [last.seq]);
+  const [used] = await query<{ json: string }>(LAST_USAGE, [last.seq]);
   const idsOf = (kind: string) => started.filter((item) => item.kind === kind).map(({ id }) => id);
   return {
     turnId: last.turnId,
     work: { toolCalls: idsOf("tool"), terminals: idsOf("terminal"), thought: await readThought(query, last.seq) },
     requests: started.flatMap(({ json }) => (json === null ? [] : [JSON.parse(json) as OpenRequest])),
+    ...(used === undefined ? {} : { usage: usageIn(JSON.parse(used.json) as UsageUpdated) }),
   };
 }
 

@@ -10,6 +10,7 @@ import type {
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
 import type { Query } from "../history/history.ts";
+import { usageIn } from "../state/open-turn.ts";
 
 /** The part of a running turn that is not in `OpenTurn`, as its log has it. */
 export interface RunningTurn {
@@ -60,20 +61,6 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
     guidance: guidanceIn(later.slice(prompted)),
     answers: new Map(later.flatMap(answerIn)),
   };
-}
-
-function usageIn(event: UsageUpdated): TurnUsage {
-  const {
-    type: _type,
-    sessionId: _session,
-    seq: _seq,
-    ts: _ts,
-    turnId: _turn,
-    creditsReserved: _reserved,
-    creditsSpent: _spent,
-    ...usage
-  } = event;
-  return usage;
 }
 
 /** Returns the answer that an event records, with the ID of its request. */

@@ -1,4 +1,6 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { TurnUsage } from "../../../generated/gateway/types.ts";
+import { omitUndefined } from "../../foundation/omit-undefined.ts";
 import { NO_WORK, type OpenWork, trackWork } from "./open-work.ts";
 import type { OpenRequest } from "./session-state.ts";
 
@@ -8,12 +10,19 @@ export interface OpenTurn {
   readonly work: OpenWork;
   /** Open questions and permission requests, oldest first. */
   readonly requests: readonly OpenRequest[];
+  /** Absent if the agent has not reported any. */
+  readonly usage?: TurnUsage;
 }
 
 /** An open turn whose events were all read. */
 export interface ReadTurn extends OpenTurn {
   /** Text of the agent in the turn. */
   readonly text: string;
+}
+
+/** Returns the usage that the agent has reported in an event, without the credits that the gateway has added. */
+export function usageIn({ inputTokens, outputTokens, cachedInputTokens, models, cost }: TurnUsage): TurnUsage {
+  return { inputTokens, outputTokens, ...omitUndefined({ cachedInputTokens, models, cost }) };
 }
 
 /** Returns the turn that is open after an event, given the one that was open before; null if none is. */
@@ -27,6 +36,8 @@ export function trackTurn(turn: ReadTurn | null, event: DurableEventBody): ReadT
       return null;
     case "text_delta":
       return { ...turn, text: turn.text + event.text };
+    case "usage.updated":
+      return { ...turn, usage: usageIn(event) };
     case "question_requested":
     case "permission_requested":
       return { ...turn, requests: [...turn.requests, event] };

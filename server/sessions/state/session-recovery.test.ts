@@ -91,3 +91,10 @@ test.each<[string, Input[]]>([
     expect(events.indexOf(found[0] as DurableEventBody)).toBeLessThan(end);
   }
 });
+
+test("the end of a turn that a restart has interrupted has the usage that its agent had reported", () => {
+  const usage = { inputTokens: 900, outputTokens: 40 };
+  expect(recover(initialState("running", []), { ...busyTurn, usage }).events).toContainEqual(
+    expect.objectContaining({ type: "turn_error", usage }),
+  );
+});

@@ -16,7 +16,7 @@ export function recover(state: SessionState, interrupted: OpenTurn | null): Step
   if (interrupted !== null) {
     endOpenWork(builder, interrupted, "The gateway was restarted before the tool finished.");
     const failure = { code: "GATEWAY_RESTARTED", message: "The gateway was restarted while the turn ran." } as const;
-    builder.emit(turnError(interrupted.turnId, failure));
+    builder.emit(turnError(interrupted.turnId, failure, interrupted.usage));
   }
   if (LIVE_SESSION_STATUS.has(state.status)) {
     builder.emit({ type: "session_state", status: "inactive", previous: state.status, reason: "gateway_restarted" });

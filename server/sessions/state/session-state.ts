@@ -196,7 +196,7 @@ export class StepBuilder {
     if (ending.kind === "cancelled") {
       const stopped = { type: "turn_stopped", turnId, partialText: limitTurnText(active.text), usage } as const;
       this.emit({ ...stopped, ...(stoppedBy === undefined ? {} : { userId: stoppedBy }) });
-    } else if (ending.kind === "failed") this.emit(turnError(turnId, ending));
+    } else if (ending.kind === "failed") this.emit(turnError(turnId, ending, usage));
     else this.emit({ type: "turn_complete", turnId, finalText: limitTurnText(active.text), stopReason: ending.stopReason, usage });
     this.effect({ kind: "settle", turn, isWithdrawn: false });
     this.set({ active: null });
@@ -218,13 +218,15 @@ export class StepBuilder {
   }
 }
 
-/** Returns the final event of a failed turn. */
-export function turnError(turnId: string, { code, message }: TurnFailure): DurableEventBody {
+/** Returns the final event of a failed turn, with its usage if it has used anything. */
+export function turnError(turnId: string, { code, message }: TurnFailure, usage: TurnUsage = NO_USAGE): DurableEventBody {
+  const isUsed = usage.inputTokens > 0 || usage.outputTokens > 0 || usage.cost !== undefined;
   return {
     type: "turn_error",
     turnId,
     code,
     message: truncate(message, LIMITS.errorMessageLength),
     retryable: ERROR_CODES[code].retryable,
+    ...(isUsed ? { usage } : {}),
   };
 }
