@@ -177,7 +177,8 @@ function paintDiff({ kind, text }: DiffLine, style: Style): string {
   }
 }
 
-function usage({ inputTokens, outputTokens, cost, credits }: TurnUsage): string {
+function usage({ inputTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage): string {
   const price = credits !== undefined ? `, ${credits} credits` : cost === undefined ? "" : `, ${cost.amount} ${cost.currency}`;
-  return `${inputTokens} tokens in, ${outputTokens} out${price}`;
+  const uncharged = unchargedCredits === undefined ? "" : `, ${unchargedCredits} credits (not charged)`;
+  return `${inputTokens} tokens in, ${outputTokens} out${price}${uncharged}`;
 }

@@ -1140,6 +1140,7 @@ export function serializeTurnUsage(value: TurnUsage): string {
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelUsage).join(",")}]`;
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
   if (value.credits !== undefined) json += ",\"credits\":" + JSON.stringify(value.credits);
+  if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
 }
 
@@ -1198,6 +1199,7 @@ export function serializeModelUsage(value: ModelUsage): string {
   let json = "{\"model\":" + JSON.stringify(value.model) + ",\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens);
   if (value.credits !== undefined) json += ",\"credits\":" + JSON.stringify(value.credits);
+  if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
 }
 
@@ -1452,6 +1454,7 @@ export function serializeLedgerEntry(value: LedgerEntry): string {
 export function serializeUsageItem(value: UsageItem): string {
   let json = "{\"key\":" + JSON.stringify(value.key) + ",\"turns\":" + jsonNumber(value.turns) + ",\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens) + ",\"credits\":" + JSON.stringify(value.credits);
   if (value.name !== undefined) json += ",\"name\":" + JSON.stringify(value.name);
+  if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
 }
 
@@ -1889,6 +1892,7 @@ function logUsageUpdated(value: LogBody<UsageUpdated>, head: string): string {
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
   if (value.creditsReserved !== undefined) json += ",\"creditsReserved\":" + JSON.stringify(value.creditsReserved);
   if (value.creditsSpent !== undefined) json += ",\"creditsSpent\":" + JSON.stringify(value.creditsSpent);
+  if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
 }
 

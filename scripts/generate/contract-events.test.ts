@@ -77,7 +77,7 @@ const DURABLE: [type: string, fields: string, turn: Turn][] = [
   ["commands.updated", "commands", "none"],
   ["settings.updated", "modes options userId?", "none"],
   ["queue.updated", "order changed? withdrawn? userId", "none"],
-  ["usage.updated", "inputTokens outputTokens cachedInputTokens? models? cost? creditsReserved? creditsSpent?", "one"],
+  ["usage.updated", "inputTokens outputTokens cachedInputTokens? models? cost? creditsReserved? creditsSpent? unchargedCredits?", "one"],
   ["file_changed", "path iteration size hash change baseline? earlier?", "one"],
   ["files_skipped", "count reason", "one"],
   ["agent.starting", "elapsedMs output?", "maybe"],

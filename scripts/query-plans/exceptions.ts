@@ -50,7 +50,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/journal/retention.ts: DELETE FROM journal",
       "server/rooms/room-logs.ts: AS isUnpruned",
       "server/rooms/room-logs.ts: WHERE total > ?",
-      "server/storage/credit-entries.ts: AND TRUE GROUP BY",
       "server/tenants/tenant-data.ts",
       "server/tenants/tenant-store.ts: AS sessions, count(*) AS files",
       "server/uploads/file-sweep.ts: SELECT hash FROM objects",
@@ -106,6 +105,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "Reads the log of one session back to a turn, or once after loading to the last settings. An index would halve the rate of inserts.",
     statements: [
       "server/automations/turn-follower.ts: json ->> '$.turnId' = ?",
+      "server/sessions/history/earlier-conversation.ts: 'context.restored'",
       "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
       "server/sessions/session-builder.ts: WHERE type = ? ORDER BY seq DESC LIMIT 1",

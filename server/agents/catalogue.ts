@@ -148,6 +148,11 @@ export class AgentCatalogue {
     return this.#entries.get(agentType)?.pricing;
   }
 
+  /** Returns the prices of all agent types that have one. */
+  prices(): AgentPricing[] {
+    return [...this.#entries.keys()].flatMap((agentType) => this.pricing(agentType) ?? []);
+  }
+
   /** Returns the names of the credentials that an agent type needs. */
   credentials(agentType: string): readonly string[] {
     return this.#entries.get(agentType)?.credentials ?? [];

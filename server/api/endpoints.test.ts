@@ -90,6 +90,7 @@ const keyOf = ({ resource, name }: OperationModel) => `${resource}.${name}`;
 
 test("every endpoint answers with its status, its headers, and a body of its type", async () => {
   const agents = new ScriptedAgents();
+  agents.catalogue.prices = () => [{ reserve: "1" }];
   const gateway = await startTestGateway({
     withTokens: true,
     catalogue: agents.catalogue,

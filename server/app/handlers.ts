@@ -5,8 +5,10 @@ import { AutomationRunsOperations } from "../automations/automation-runs-operati
 import { AutomationsOperations } from "../automations/automations-operations.ts";
 import { AutomationRunStepsOperations } from "../automations/steps/automation-run-steps-operations.ts";
 import { BillingOperations } from "../billing/billing-operations.ts";
+import { costsCredits } from "../billing/credits.ts";
 import { MeOperations } from "../configuration/devices/me-operations.ts";
 import { hasProject } from "../configuration/project-checks.ts";
+import { projectDefaults } from "../configuration/projects/project-defaults.ts";
 import { ProjectsOperations } from "../configuration/projects/projects-operations.ts";
 import { SettingsOperations } from "../configuration/settings/settings-operations.ts";
 import { CredentialsOperations } from "../credentials/credentials-operations.ts";
@@ -170,6 +172,8 @@ export function createOperations(
       budgets,
       changes: core.gateways.queue("budgets"),
       mayGrant: async (membership) => core.config.creditGrants === "tenant" || services.operators.includes(membership),
+      hasPrices: () => catalogue.prices().some(costsCredits),
+      memberIds: async (tenantId) => (await services.members.list(tenantId)).map(({ user_id }) => user_id),
       now,
     }),
     skills: new SkillsOperations({
@@ -181,6 +185,8 @@ export function createOperations(
     automations: new AutomationsOperations({
       ...services.automations.stores,
       checkAgent: (agentType) => void catalogue.check(agentType),
+      catalogue,
+      defaultAgent: async (tenantId, projectId) => (await projectDefaults(store, tenantId, projectId)).agentType,
       hasProject: isProject,
       now,
     }),

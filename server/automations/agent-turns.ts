@@ -59,7 +59,7 @@ export interface AgentTurnResult {
   readonly outcome: "completed" | "stopped" | "failed";
   /** Everything that the agent wrote, as far as the last event of the turn has it. */
   readonly text: string;
-  /** In credits; null if the turn is not charged. */
+  /** In credits, whether or not they were charged; null if the turn was free. */
   readonly cost: string | null;
   /** Null unless the turn has failed. */
   readonly error: { readonly code: ErrorCode; readonly message: string } | null;

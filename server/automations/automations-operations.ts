@@ -23,6 +23,7 @@ import {
   timetableOf,
   updateAutomation,
 } from "./automation-store.ts";
+import { type CostLimitChecks, checkCostLimit } from "./check-cost-limit.ts";
 import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
 import { automationEtag, toAutomation, toRun, versionsIn } from "./present-automation.ts";
 import { addRun, cancelRun, expectRuns, mostOpenRuns, type RunStore } from "./run-store.ts";
@@ -30,7 +31,7 @@ import { nextSlots, type Timetable } from "./schedule.ts";
 import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
 
-export interface AutomationsOperationsOptions extends DefinitionChecks {
+export interface AutomationsOperationsOptions extends DefinitionChecks, CostLimitChecks {
   readonly storage: Pick<Storage, "transact">;
   readonly automations: AutomationStore;
   readonly runs: RunStore;
@@ -65,6 +66,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const definition = { ...settings, overlap };
     requireActing(call.membership);
     await checkDefinition(definition, definition, tenantId, this.#options);
+    await checkCostLimit(definition, null, tenantId, this.#options);
     const id = uuidv7();
     const time = now();
     const automation: StoredAutomation = {
@@ -101,6 +103,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const { name = automation.name, webhookSecret, ...given } = body;
     const definition = merged(automation.definition, { ...without(given), ...given });
     await checkDefinition(definition, given, tenantId, this.#options);
+    await checkCostLimit(definition, automation.definition, tenantId, this.#options);
     const { triggers, session, agentType, projectId } = automation.definition;
     const keepsSession = definition.session === session && definition.agentType === agentType && definition.projectId === projectId;
     const time = now();

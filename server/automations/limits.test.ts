@@ -5,26 +5,42 @@ import type { Member } from "../request/membership.ts";
 import { Layout } from "../storage/layout.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { type RunJobOptions, runJob } from "./run-job.ts";
-import { AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
+import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
 
-test("a run that costs more than its limit is stopped, and one that costs as much is not", async () => {
-  const acme = await AutomatedGateway.start({ config: { creditGrants: "tenant" } });
-  const { agents } = acme;
-  // 1000 tokens cost a credit.
-  agents.catalogue.pricing = () => ({ reserve: "5", outputTokens: "1" });
-  await acme.call("POST", "/api/v1/billing/grants", { amount: "100" });
-  const { id } = await acme.create({ maxCost: "2" });
-  const within = await acme.run(id);
-  const turn = await agents.next();
-  turn.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2000 });
-  turn.output.text("Done.");
-  turn.complete();
-  expect(await acme.until("succeeded", within.id)).toMatchObject({ cost: "2" });
-  const beyond = await acme.run(id);
-  const expensive = await agents.next();
-  expensive.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2001 });
-  await expensive.cancelled;
-  expect((await acme.until("failed", beyond.id)).error).toMatchObject({ code: "BUDGET_EXCEEDED" });
+test.each([true, false])(
+  "a run that costs more than its limit is stopped, and one that costs as much is not (charged: %s)",
+  async (isCharged) => {
+    const acme = await AutomatedGateway.start({ config: { creditGrants: "tenant" } });
+    const { agents } = acme;
+    // 1000 tokens cost a credit.
+    agents.catalogue.pricing = () => ({ reserve: "5", outputTokens: "1" });
+    if (isCharged) await acme.call("POST", "/api/v1/billing/grants", { amount: "100" });
+    const { id } = await acme.create({ maxCost: "2" });
+    const within = await acme.run(id);
+    const turn = await agents.next();
+    turn.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2000 });
+    turn.output.text("Done.");
+    turn.complete();
+    expect(await acme.until("succeeded", within.id)).toMatchObject({ cost: "2" });
+    const beyond = await acme.run(id);
+    const expensive = await agents.next();
+    expensive.output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: 2001 });
+    await expensive.cancelled;
+    expect((await acme.until("failed", beyond.id)).error).toMatchObject({ code: "BUDGET_EXCEEDED" });
+  },
+);
+
+test("a new cost limit needs an agent with a price, and a stored one does not block other changes", async () => {
+  const acme = await AutomatedGateway.start();
+  const rejected = { status: 400, body: { code: "INVALID_MESSAGE", details: [{ path: "/body/maxCost" }] } };
+  expect(await acme.call("POST", AUTOMATIONS, { name: "Free", agentType: "scripted", prompt: "Go", maxCost: "1" })).toMatchObject(rejected);
+  acme.agents.catalogue.pricing = () => ({ reserve: "5" });
+  const { id } = await acme.create({ maxCost: "1" });
+  acme.agents.catalogue.pricing = () => undefined;
+  const change = (patch: object) => acme.call("PATCH", `${AUTOMATIONS}/${id}`, patch);
+  expect(await change({ maxCost: "2" })).toMatchObject(rejected);
+  expect(await change({ name: "Renamed", agentType: "scripted", maxCost: "1" })).toMatchObject({ status: 200, body: { maxCost: "1" } });
+  expect(await change({ maxCost: null })).toMatchObject({ status: 200 });
 });
 
 test("a run is stopped when its time is over, and not before", async () => {

@@ -96,7 +96,7 @@ async function endOf(
 }
 
 function resultOf(end: TurnEnd): Omit<AgentTurnResult, "sessionId" | "turnId"> {
-  const cost = end.usage?.credits ?? null;
+  const cost = end.usage?.credits ?? end.usage?.unchargedCredits ?? null;
   if (end.type === "turn_complete") return { outcome: "completed", text: end.finalText, cost, error: null };
   if (end.type === "turn_stopped") return { outcome: "stopped", text: end.partialText, cost, error: null };
   return { outcome: "failed", text: "", cost, error: { code: end.code, message: end.message } };

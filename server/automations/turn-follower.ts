@@ -16,7 +16,7 @@ export interface TurnFollowerOptions {
   readonly session: SessionRuntime;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly storage: Pick<Storage, "applyJournal" | "query">;
-  /** Receives the credits that a turn has spent so far. */
+  /** Receives the credits that a turn has cost so far, whether or not they are charged. */
   readonly onSpent: (turnId: string, credits: string) => void;
 }
 
@@ -79,7 +79,8 @@ export class TurnFollower implements Subscriber {
 
   #apply(event: DurableEvent): void {
     if (event.type === "usage.updated") {
-      if (event.creditsSpent !== undefined) this.#options.onSpent(event.turnId, event.creditsSpent);
+      const credits = event.creditsSpent ?? event.unchargedCredits;
+      if (credits !== undefined) this.#options.onSpent(event.turnId, credits);
     } else if (event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error") {
       this.#ends.set(event.turnId, event);
       this.#wake();

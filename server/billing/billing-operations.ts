@@ -1,16 +1,14 @@
-import { LIMITS } from "../../generated/gateway/limits.ts";
 import type * as rest from "../../generated/gateway/operations.ts";
-import type { Budget } from "../../generated/gateway/types.ts";
 import type { Queue } from "../foundation/serial-queue.ts";
 import type { Call } from "../request/call.ts";
 import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
-import { GatewayError, invalidField } from "../request/gateway-error.ts";
+import { GatewayError } from "../request/gateway-error.ts";
 import type { Membership } from "../request/membership.ts";
 import { paginate } from "../request/paging.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { BudgetStore, StoredBudget } from "./budget-store.ts";
-import { toMicros } from "./credits.ts";
+import { checkBudget } from "./check-budget.ts";
 import { grantCredits } from "./grant.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { readUsage } from "./usage-report.ts";
@@ -22,6 +20,10 @@ export interface BillingOptions {
   readonly changes: Queue;
   /** Whether a member with the permission `billing:write` may grant credits to the tenant. */
   readonly mayGrant: (membership: Membership) => Promise<boolean>;
+  /** Whether the turns of any agent cost credits. */
+  readonly hasPrices: () => boolean;
+  /** Returns the user IDs of a tenant's members. */
+  readonly memberIds: (tenantId: string) => Promise<readonly string[]>;
   readonly now: () => number;
 }
 
@@ -75,32 +77,14 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async writeBudget({ ifMatch, body }: rest.BillingWriteBudgetInput, { membership: { tenantId }, origin }: Call) {
-    checkBudget(body);
-    const { budgets, changes } = this.#options;
+    const { budgets, changes, hasPrices, memberIds } = this.#options;
     return changes.run(tenantId, async () => {
-      checkIfMatch(ifMatch, etagOf((await budgets.read(tenantId)).version), "The budget");
+      const { budget: stored, version } = await budgets.read(tenantId);
+      checkIfMatch(ifMatch, etagOf(version), "The budget");
+      const members = new Set(body.members === undefined ? [] : await memberIds(tenantId));
+      checkBudget(body, stored, { hasPrices: hasPrices(), isMember: (userId) => members.has(userId) });
       return versioned(await budgets.write(tenantId, body, origin));
     });
-  }
-}
-
-/** @throws GatewayError INVALID_MESSAGE if there are too many limits, or a soft one is above the hard one */
-function checkBudget({ tenant = {}, eachMember = {}, members = {} }: Budget): void {
-  if (Object.keys(members).length > LIMITS.memberLimits) {
-    throw invalidField("/members", `must have at most ${LIMITS.memberLimits} members`);
-  }
-  const all = [
-    ["/tenant", tenant],
-    ["/eachMember", eachMember],
-    ...Object.entries(members).map(([id, own]) => [`/members/${id}`, own]),
-  ] as const;
-  for (const [path, limits] of all as readonly (readonly [string, Budget["tenant"] & object])[]) {
-    for (const period of ["day", "month"] as const) {
-      const { soft, hard } = limits[period] ?? {};
-      if (soft !== undefined && hard !== undefined && toMicros(soft) > toMicros(hard)) {
-        throw invalidField(`${path}/${period}/soft`, "must not be greater than the hard limit");
-      }
-    }
   }
 }
 

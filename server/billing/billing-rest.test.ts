@@ -94,7 +94,7 @@ test("a grant counts once for an Idempotency-Key, and tenants whose credits are 
 });
 
 test("a budget is replaced in the version that it is based on, and its rules are checked", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await startTestGateway({ withTokens: true, catalogue: new TwoModels() });
   const { etag } = await call(gateway, "GET", "budget");
   const budget = { tenant: { day: { soft: "5", hard: "5" } } };
   expect(await call(gateway, "PUT", "budget", budget, { "if-match": etag })).toMatchObject({ status: 200, body: budget });
@@ -106,4 +106,26 @@ test("a budget is replaced in the version that it is based on, and its rules are
   expect((await call(gateway, "GET", "budget")).body).toEqual(budget);
   const audit = await (await gateway.request("GET", "/api/v1/audit?type=budget.", { token: "acme~ada" })).json();
   expect(audit).toMatchObject({ items: [{ type: "budget.changed", before: {}, after: budget, actor: "user:ada" }] });
+});
+
+test("a limit is rejected if it names a removed member, or if no agent has a price", async () => {
+  const limits = { day: { hard: "5" } };
+  const gateway = await startTestGateway({ withTokens: true, catalogue: new TwoModels() });
+  const owner = await gateway.connect("acme~ada");
+  for (const userId of ["bob", "kim"])
+    await owner.request({ type: "manage_members", action: "add", userId, role: "member" }, "member_list");
+  expect(await call(gateway, "PUT", "budget", { members: { bob: limits } })).toMatchObject({ status: 200 });
+  for (const userId of ["bob", "kim"]) await owner.request({ type: "manage_members", action: "remove", userId }, "member_list");
+  expect(await call(gateway, "PUT", "budget", { members: { bob: limits, kim: limits } })).toMatchObject({
+    status: 400,
+    body: { code: "INVALID_MESSAGE", details: [{ path: "/body/members/kim" }] },
+  });
+  expect(await call(gateway, "PUT", "budget", { tenant: limits, members: { bob: limits } })).toMatchObject({ status: 200 });
+  expect(await call(gateway, "PUT", "budget", { tenant: { week: { hard: "5" } } })).toMatchObject({ status: 400 });
+
+  const unpriced = await startTestGateway({ withTokens: true });
+  expect(await call(unpriced, "PUT", "budget", { tenant: limits })).toMatchObject({
+    status: 400,
+    body: { detail: expect.stringContaining("no agent has a price") },
+  });
 });

@@ -1,8 +1,10 @@
 import type { Budget, SpendingLimits } from "../../generated/gateway/types.ts";
 import { toMicros } from "./credits.ts";
 
+export const PERIODS = ["day", "month"] as const;
+
 /** Period of a limit. */
-export type Period = "day" | "month";
+export type Period = (typeof PERIODS)[number];
 
 /** A limit that applies to a turn. */
 export interface AppliedLimit {
@@ -23,12 +25,16 @@ const NAME_LENGTH: Readonly<Record<Period, number>> = { day: 10, month: 7 };
 
 /** Returns the limits for a turn that a user starts. Pure. */
 export function limitsFor(budget: Budget, userId: string, now: number): AppliedLimit[] {
-  const own = budget.members !== undefined && Object.hasOwn(budget.members, userId) ? budget.members[userId] : undefined;
-  return [...applied(budget.tenant, "", now), ...applied(own ?? budget.eachMember, userId, now)];
+  return [...applied(budget.tenant, "", now), ...applied(ownLimits(budget, userId) ?? budget.eachMember, userId, now)];
+}
+
+/** Returns the limits that a budget has for one member; undefined if it does not name them. */
+export function ownLimits({ members }: Budget, userId: string): SpendingLimits | undefined {
+  return members !== undefined && Object.hasOwn(members, userId) ? members[userId] : undefined;
 }
 
 function applied(limits: SpendingLimits | undefined, userId: string, now: number): AppliedLimit[] {
-  return (["day", "month"] as const).flatMap((period) => {
+  return PERIODS.flatMap((period) => {
     const { soft, hard } = limits?.[period] ?? {};
     if (soft === undefined && hard === undefined) return [];
     const name = new Date(now).toISOString().slice(0, NAME_LENGTH[period]);

@@ -34,7 +34,7 @@ async function ledgerWith(credits: string | null, budget: Budget = {}) {
     return {
       reserve: async (turnId: string = randomUUID(), total = "5", userId = "ada") => {
         const reserved = await turns.reserve({ turnId, userId }, toMicros(total));
-        return reserved === null ? null : fromMicros(reserved);
+        return reserved === null ? null : fromMicros(reserved.amount);
       },
       release: (turnId: string) => turns.release(turnId),
     };
@@ -52,8 +52,8 @@ async function ledgerWith(credits: string | null, budget: Budget = {}) {
       time += ms;
     },
     /** Writes the end of a turn into the log, and waits until it was applied. */
-    end: async (turnId: string, cost?: string) => {
-      const usage = { inputTokens: 10, outputTokens: 5, ...(cost === undefined ? {} : { credits: cost }) };
+    end: async (turnId: string, cost?: string, field: "credits" | "unchargedCredits" = "credits") => {
+      const usage = { inputTokens: 10, outputTokens: 5, ...(cost === undefined ? {} : { [field]: cost }) };
       const seq = sessionLog.append({ type: "turn_complete", turnId, finalText: "", stopReason: "end_turn", usage });
       await sessionLog.whenCommitted(seq.seq);
       await storage.applyJournal({ tenantId: TENANT });
@@ -124,13 +124,54 @@ test("turns that reserve at once never reserve more than there is", async () => 
   expect(await balance()).toBe("2");
 });
 
-test("a tenant that was never granted credits is not charged, an agent without a price neither", async () => {
-  const { reserve, end, ledger, sessionId, entries } = await ledgerWith(null, { tenant: { day: { hard: "1" } } });
-  const turnId = randomUUID();
-  expect(await reserve(turnId)).toBeNull();
-  await end(turnId, "1");
-  expect(await ledger.forSession(TENANT, sessionId, undefined).reserve({ turnId, userId: "ada" }, 5)).toBeNull();
+test.each([
+  [{ tenant: { day: { hard: "11" } } }],
+  [{ eachMember: { month: { hard: "11" } } }],
+  [{ members: { ada: { day: { hard: "11" } } } }],
+])("without a grant, turns count against the budget %j, and are not charged", async (budget) => {
+  const { reserve, end, later, entries } = await ledgerWith(null, budget);
+  const [first, failed] = [randomUUID(), randomUUID()];
+  expect(await Promise.all([reserve(first), reserve(first), reserve(failed)])).toEqual(["5", "5", "5"]);
+  await expect(reserve()).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  await expect(reserve(first, "6.000001")).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  await end(failed);
+  expect(await reserve(first, "11")).toBe("11");
+  await end(first, "7", "unchargedCredits");
+  await expect(reserve(first, "8")).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  const atOnce = await Promise.allSettled(Array.from({ length: 10 }, () => reserve(randomUUID(), "2")));
+  expect(atOnce.filter(({ status }) => status === "fulfilled")).toHaveLength(2);
+  later(2 * HOUR);
+  expect(await reserve(randomUUID(), "11")).toBe("11");
   expect(await entries()).toEqual([]);
+});
+
+test("a turn of an agent without a price reserves nothing", async () => {
+  const { ledger, sessionId } = await ledgerWith("1", { tenant: { day: { hard: "1" } } });
+  expect(await ledger.forSession(TENANT, sessionId, undefined).reserve({ turnId: randomUUID(), userId: "ada" }, 5e6)).toBeNull();
+});
+
+test("the first grant charges no earlier turn, even if it still runs, and the budget keeps counting them", async () => {
+  const { storage, reserve, end, balance } = await ledgerWith(null, { tenant: { day: { hard: "12" } } });
+  const running = randomUUID();
+  await reserve(running);
+  await grant(storage, TENANT, "6");
+  expect(await reserve(running, "9")).toBe("9");
+  await end(running, "8", "unchargedCredits");
+  expect(await balance()).toBe("6");
+  await expect(reserve()).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  expect(await reserve(randomUUID(), "4")).toBe("4");
+  expect(await balance()).toBe("2");
+});
+
+test("without a grant, turns that will never run return their part of the budget", async () => {
+  const { ledger, reserve, release, of, sessionId } = await ledgerWith(null, { tenant: { day: { hard: "20" } } });
+  const [withdrawn, waiting, deleted] = [randomUUID(), randomUUID(), randomUUID()];
+  await Promise.all([reserve(withdrawn), reserve(waiting), reserve(), of(deleted).reserve()]);
+  await release(withdrawn);
+  await ledger.releaseSession(TENANT, deleted);
+  await ledger.releaseOrphans(TENANT, async () => new Set([waiting]), sessionId);
+  await expect(reserve(randomUUID(), "15.000001")).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  expect(await reserve(randomUUID(), "15")).toBe("15");
 });
 
 test("one tenant's credits are nothing to another", async () => {
@@ -205,8 +246,8 @@ test("a limit of a member leaves the others alone, and a turn counts in the peri
   expect(await reserve()).toBe("5");
 });
 
-test("a soft limit is recorded once in each period, when it is exceeded", async () => {
-  const { storage, reserve, later } = await ledgerWith("100", { tenant: { day: { soft: "10" } }, eachMember: { month: { soft: "14" } } });
+test.each(["100", null])("with a grant of %s, a soft limit is recorded once in each period, when it is exceeded", async (credits) => {
+  const { storage, reserve, later } = await ledgerWith(credits, { tenant: { day: { soft: "10" } }, eachMember: { month: { soft: "14" } } });
   const recorded = () => storage.query(REGISTRY, "SELECT subject, data FROM journal WHERE type = 'budget.exceeded' ORDER BY sequence", []);
   await reserve();
   await reserve();
@@ -248,7 +289,10 @@ test("a ledger that an older version wrote goes on where it is, with the sums of
   ]);
   const ledger = new CreditLedger(storage, new BudgetStore(storage), () => time + 10_000);
   await ledger.releaseOrphans(TENANT, async () => new Set());
-  expect(await ledger.forSession(TENANT, "s", PRICING).reserve({ turnId: randomUUID(), userId: "ada" }, toMicros("5"))).toBe(toMicros("5"));
+  expect(await ledger.forSession(TENANT, "s", PRICING).reserve({ turnId: randomUUID(), userId: "ada" }, toMicros("5"))).toEqual({
+    amount: toMicros("5"),
+    isCharged: true,
+  });
   expect(await balance(storage, TENANT)).toBe("13");
   expect(await sums()).toContainEqual({ period: "2026-12", user_id: "", amount: 2_000_000 });
 });

@@ -2,40 +2,18 @@ import type { AgentPricing, TurnUsage } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { heldWhere, releaseSession, releaseTurn } from "../storage/credit-entries.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
-import type { SqlValue, Statement } from "../storage/requests.ts";
+import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { type AppliedLimit, limitsFor } from "./budget.ts";
 import type { BudgetStore } from "./budget-store.ts";
 import { fromMicros, toMicros, turnCost } from "./credits.ts";
-import type { ChargedTurn, TurnCredits } from "./turn-charges.ts";
-
-const RESERVED = "(SELECT coalesce(-sum(amount), 0) FROM credit_ledger WHERE turn_id = ? AND kind IN ('reservation', 'release'))";
-const BALANCE = "coalesce((SELECT amount FROM credit_sums WHERE period = '' AND user_id = ''), 0)";
-const SPENT = "coalesce((SELECT amount FROM credit_sums WHERE period = ? AND user_id = ?), 0)";
-const IS_METERED = "EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant')";
-
-/** A turn that reserves credits until they reach a total, in millionths of a credit. */
-interface Reservation extends ChargedTurn {
-  readonly tenantId: string;
-  readonly sessionId: string;
-  readonly total: number;
-  /** Total that balance and limits have to cover. */
-  readonly least: number;
-}
-
-/** State of a turn in the ledger. */
-interface TurnState {
-  isMetered: 0 | 1;
-  /** Whether credits were reserved for the turn at any time. */
-  isKnown: 0 | 1;
-  /** Credits that are reserved now, in millionths. */
-  reserved: number;
-}
+import { type Reservation, type ReservationState, reservationState, reserveCharged, reserveUncharged, SPENT } from "./reservation.ts";
+import type { Reserved, TurnCredits } from "./turn-charges.ts";
 
 /**
  * Append-only credit ledger of all tenants; the sum of the entries is the balance. A turn reserves credits before the agent is called, and
- * more while it runs. It is charged when its end is applied to the registry, see `accountsOf`. A tenant that was never granted credits is
- * not charged.
+ * more while it runs. It is charged when its end is applied to the registry, see `accountsOf`. Turns that are accepted before a tenant's
+ * first grant are never charged: they reserve and count against the budget only.
  */
 export class CreditLedger {
   readonly #storage: Storage;
@@ -51,11 +29,13 @@ export class CreditLedger {
   /** Returns the credits that the turns of a session are charged to. */
   forSession(tenantId: string, sessionId: string, pricing: AgentPricing | undefined): TurnCredits {
     if (pricing === undefined) return FREE;
+    const step = toMicros(pricing.reserve);
     return {
-      step: toMicros(pricing.reserve),
-      reserve: ({ turnId, userId }, total, least = total) => this.#reserve({ turnId, userId, tenantId, sessionId, total, least }),
+      step,
+      reserve: ({ turnId, userId }, total, least = total) =>
+        this.#reserve({ turnId, userId, tenantId, sessionId, total, least }, total === step),
       cost: (usage: TurnUsage | null) => turnCost(pricing, usage),
-      release: async (turnId) => void (await this.#storage.transact(registryOf(tenantId), [releaseTurn(sessionId, turnId, this.#now())])),
+      release: async (turnId) => void (await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()))),
     };
   }
 
@@ -64,7 +44,7 @@ export class CreditLedger {
    * charged when its end is applied.
    */
   async releaseSession(tenantId: string, sessionId: string): Promise<void> {
-    await this.#storage.transact(registryOf(tenantId), [releaseSession(sessionId, this.#now())]);
+    await this.#storage.transact(registryOf(tenantId), releaseSession(sessionId, this.#now()));
   }
 
   /**
@@ -79,7 +59,9 @@ export class CreditLedger {
     openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>,
     only?: string,
   ): Promise<void> {
-    const [sql, params] = only === undefined ? [heldWhere("TRUE"), []] : [heldWhere("session_id = ?"), [only]];
+    const [condition, params] = only === undefined ? ["TRUE", []] : ["session_id = ?", [only, only]];
+    const sql = `SELECT session_id, turn_id FROM (${heldWhere(condition)})
+      UNION ALL SELECT session_id, turn_id FROM uncharged_turns WHERE is_open = 1 AND ${condition}`;
     const held = await this.#storage.query<{ session_id: string; turn_id: string }>(registryOf(tenantId), sql, params);
     for (const [sessionId, turns] of Map.groupBy(held, ({ session_id }) => session_id)) {
       const open = await openTurns(sessionId);
@@ -87,52 +69,50 @@ export class CreditLedger {
       const orphans = turns.filter(({ turn_id }) => !open.has(turn_id));
       await this.#storage.transact(
         registryOf(tenantId),
-        orphans.map(({ turn_id }) => releaseTurn(sessionId, turn_id, this.#now())),
+        orphans.flatMap(({ turn_id }) => releaseTurn(sessionId, turn_id, this.#now())),
       );
     }
   }
 
-  async #reserve(reservation: Reservation): Promise<number | null> {
-    const { tenantId, turnId, userId } = reservation;
+  /** @param isFirst whether the turn is about to be accepted */
+  async #reserve(reservation: Reservation, isFirst: boolean): Promise<Reserved> {
+    const { tenantId, userId } = reservation;
     const { budget } = await this.#budgets.read(tenantId);
     const limits = limitsFor(budget, userId, this.#now());
-    if (await this.#tryReserve(reservation, limits)) return reservation.total;
-    const { isMetered, isKnown, reserved } = await this.#state(tenantId, turnId);
-    if (isKnown === 1 && reserved >= reservation.total) return reserved;
-    if (isMetered === 0) return null;
+    // A turn that has just ended may have cost more than it had reserved.
+    if (isFirst && limits.some(({ hard }) => hard !== null)) await this.#storage.applyJournal({ tenantId });
+    const first = await this.#tryReserve(reservation, limits);
+    if (first !== null) return first;
+    const { isCharged, isKnown, reserved } = await this.#state(reservation);
+    if (isKnown === 1 && reserved >= reservation.total) return { amount: reserved, isCharged: isCharged === 1 };
     // Turns that have just ended may not have returned their reservations yet.
     await this.#storage.applyJournal({ tenantId });
-    if (await this.#tryReserve(reservation, limits)) return reservation.total;
+    const second = await this.#tryReserve(reservation, limits);
+    if (second !== null) return second;
     throw await this.#refusal(reservation, limits);
   }
 
-  /** Reserves what the turn lacks, if balance and limits allow it. */
-  async #tryReserve({ tenantId, sessionId, turnId, userId, total, least }: Reservation, limits: readonly AppliedLimit[]): Promise<boolean> {
+  /** Reserves what the turn lacks, if balance and limits allow it. Returns null if it has reserved nothing. */
+  async #tryReserve(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<Reserved | null> {
     const now = this.#now();
-    const hard = limits.filter((limit) => limit.hard !== null);
-    const first = "SELECT turn_time FROM credit_ledger WHERE turn_id = ? AND kind = 'reservation' LIMIT 1";
-    const isOver = "EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind IN ('release', 'spending'))";
-    const sql = `INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)
-      SELECT 'reservation', -needed, ?, ?, ?, coalesce((${first}), ?), ? FROM (SELECT ? - held AS needed, ? - held AS least FROM (SELECT ${RESERVED} AS held))
-      WHERE ${IS_METERED} AND (needed > 0 OR (needed = 0 AND NOT EXISTS (${first}))) AND NOT ${isOver}
-        AND ${BALANCE} >= least
-      ${hard.map(() => `AND ${SPENT} + least <= ?`).join(" ")}`;
-    const params: SqlValue[] = [sessionId, turnId, userId, turnId, now, now, total, least, turnId, turnId, turnId];
-    for (const limit of hard) params.push(limit.name, limit.userId, limit.hard);
-    const [reserved] = await this.#storage.transact(registryOf(tenantId), [{ sql, params }, ...limits.flatMap(reportExceeded)]);
-    return reserved === 1;
+    const [charged, uncharged] = await this.#storage.transact(registryOf(reservation.tenantId), [
+      reserveCharged(reservation, limits, now),
+      reserveUncharged(reservation, limits, now),
+      ...limits.flatMap(reportExceeded),
+    ]);
+    return charged === 1 || uncharged === 1 ? { amount: reservation.total, isCharged: charged === 1 } : null;
   }
 
-  async #state(tenantId: string, turnId: string): Promise<TurnState> {
-    const sql = `SELECT ${IS_METERED} AS isMetered, ${RESERVED} AS reserved,
-      EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind = 'reservation') AS isKnown`;
-    const [state] = await this.#storage.query<TurnState>(registryOf(tenantId), sql, [turnId, turnId]);
-    return state as TurnState;
+  async #state(reservation: Reservation): Promise<ReservationState> {
+    const { sql, params } = reservationState(reservation);
+    const [state] = await this.#storage.query<ReservationState>(registryOf(reservation.tenantId), sql, params);
+    return state as ReservationState;
   }
 
   /** Returns the error that says why nothing was reserved. */
-  async #refusal({ tenantId, sessionId, turnId, least }: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
-    const { reserved } = await this.#state(tenantId, turnId);
+  async #refusal(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
+    const { tenantId, sessionId, least } = reservation;
+    const { reserved, isCharged } = await this.#state(reservation);
     for (const { period, name, userId, hard, endsAt } of limits) {
       if (hard === null) continue;
       const [row] = await this.#storage.query<{ spent: number }>(registryOf(tenantId), `SELECT ${SPENT} AS spent`, [name, userId]);
@@ -142,6 +122,8 @@ export class CreditLedger {
       const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover the turn. The next ${period} begins at ${until}.`;
       return new GatewayError("BUDGET_EXCEEDED", message, { sessionId, retryAfterMs: Math.max(0, endsAt - this.#now()) });
     }
+    // Another turn has returned its reservation in the meantime.
+    if (isCharged === 0) return new GatewayError("BUDGET_EXCEEDED", "The budget does not cover the turn.", { sessionId });
     return new GatewayError("INSUFFICIENT_CREDITS", "The tenant's balance does not cover the turn.", { sessionId });
   }
 }

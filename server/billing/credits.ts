@@ -39,6 +39,14 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
   return { total: limited(costs.reduce((sum, one) => sum + one, turn)), models: costs.map(limited) };
 }
 
+/** Returns whether any turn of an agent can cost more than nothing. Pure. */
+export function costsCredits(pricing: AgentPricing | undefined): boolean {
+  if (pricing === undefined) return false;
+  const { reserve, unreported = reserve, turn, cost = {}, models = {} } = pricing;
+  const ofTokens = [pricing, ...Object.values(models)].flatMap((one) => [one.inputTokens, one.cachedInputTokens, one.outputTokens]);
+  return [unreported, turn, ...Object.values(cost), ...ofTokens].some((price) => price !== undefined && toMicros(price) > 0);
+}
+
 function limited(cost: bigint): number {
   return Number(cost < LARGEST_COST ? cost : LARGEST_COST);
 }

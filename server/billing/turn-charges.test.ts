@@ -17,7 +17,7 @@ function chargesWith(credits: string) {
       reserve: async (_turn, total) => {
         if (total > toMicros(credits)) throw new GatewayError("INSUFFICIENT_CREDITS", "Nothing left.");
         reserved.push(total / 1e6);
-        return total;
+        return { amount: total, isCharged: true };
       },
       cost: (usage) => turnCost(PRICING, usage),
       release: async (turnId) => void released.push(turnId),

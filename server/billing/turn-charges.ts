@@ -17,6 +17,14 @@ export interface ChargedTurn {
   readonly userId: string;
 }
 
+/** Credits that are reserved for a turn. */
+export interface Reserved {
+  /** Millionths of a credit. */
+  readonly amount: number;
+  /** False if the turn only counts against limits. Never changes for a turn. */
+  readonly isCharged: boolean;
+}
+
 /** Credits of a session's turns. Amounts are millionths of a credit. */
 export interface TurnCredits {
   /** Amount that a turn reserves at a time. */
@@ -26,10 +34,10 @@ export interface TurnCredits {
    *
    * @param least total that balance and budgets have to cover; defaults to `total`. The rest may make the balance negative, so that no
    * other turn reserves anything until this one has ended
-   * @returns the reserved credits; null if the turn is not charged
+   * @returns null if the agent has no price
    * @throws GatewayError INSUFFICIENT_CREDITS, BUDGET_EXCEEDED
    */
-  reserve(turn: ChargedTurn, total: number, least?: number): Promise<number | null>;
+  reserve(turn: ChargedTurn, total: number, least?: number): Promise<Reserved | null>;
   /** Returns the cost of a turn. `usage` is null if the agent reported nothing. */
   cost(usage: TurnUsage | null): TurnCost;
   /** Releases all credits reserved for a turn that will not run. */
@@ -37,6 +45,7 @@ export interface TurnCredits {
 }
 
 interface Account extends ChargedTurn {
+  readonly isCharged: boolean;
   reserved: number;
   /** Usage that the agent reported last; null if there is none. */
   usage: TurnUsage | null;
@@ -64,7 +73,7 @@ export interface TurnChargesOptions {
 /** Charges the turns of one session: reserves credits while they run, and writes into their last event what they cost. */
 export class TurnCharges {
   readonly #options: TurnChargesOptions;
-  /** Turns that have not ended; null for those that are not charged. */
+  /** Turns that have not ended; null if their agent has no price. */
   readonly #accounts = new Map<string, Account | null>();
 
   constructor(options: TurnChargesOptions) {
@@ -86,7 +95,7 @@ export class TurnCharges {
     const reserved = await credits.reserve({ turnId, userId }, credits.step);
     const none = { usage: null, spent: 0, largest: 0, reserving: null };
     const flags = { isAnnounced: false, isPrompted: false, isUnfunded: false, startedByAgent: false };
-    this.#accounts.set(turnId, reserved === null ? null : { turnId, userId, reserved, ...none, ...flags });
+    this.#accounts.set(turnId, reserved && { turnId, userId, reserved: reserved.amount, isCharged: reserved.isCharged, ...none, ...flags });
   }
 
   /**
@@ -131,7 +140,7 @@ export class TurnCharges {
     if (account) Object.assign(account, { isPrompted: true, startedByAgent });
   }
 
-  /** Adds the cost to an event about the usage or the end of a turn that is charged. */
+  /** Adds the cost to an event about the usage or the end of a turn that has a price. */
   charged(event: DurableEventBody): DurableEventBody {
     if (!("turnId" in event) || event.turnId === undefined) return event;
     const account = this.#accounts.get(event.turnId);
@@ -140,6 +149,7 @@ export class TurnCharges {
         if (!account) return event;
         const { type, turnId, ...usage } = event;
         this.#use(account, usage);
+        if (!account.isCharged) return { ...event, unchargedCredits: fromMicros(account.spent) };
         return { ...event, creditsReserved: fromMicros(account.reserved), creditsSpent: fromMicros(account.spent) };
       }
       case "turn_complete":
@@ -177,7 +187,7 @@ export class TurnCharges {
       // The last credits of a tenant may be less than a whole step.
       const reserved = await credits.reserve(account, steps).catch(() => credits.reserve(account, needed));
       if (reserved === null) return;
-      account.reserved = reserved;
+      account.reserved = reserved.amount;
     }
   }
 
@@ -192,7 +202,7 @@ export class TurnCharges {
     const least = spent + Math.max(costWith(0), account.largest);
     const total = Math.max(least, spent + costWith(outputTokens));
     if (total <= account.reserved) return;
-    account.reserved = (await credits.reserve(account, total, least)) ?? account.reserved;
+    account.reserved = (await credits.reserve(account, total, least))?.amount ?? account.reserved;
   }
 
   /** Reserves credits. Calls `onUnfunded` if that is refused. */
@@ -212,9 +222,9 @@ export class TurnCharges {
 
   #final(account: Account, usage: TurnUsage): TurnUsage {
     const { total, models } = this.#costOf(account);
-    const credits = fromMicros(total);
-    if (models === undefined || usage.models === undefined) return { ...usage, credits };
-    return { ...usage, models: usage.models.map((model, index) => ({ ...model, credits: fromMicros(models[index] ?? 0) })), credits };
+    const priced = (micros: number) => (account.isCharged ? { credits: fromMicros(micros) } : { unchargedCredits: fromMicros(micros) });
+    if (models === undefined || usage.models === undefined) return { ...usage, ...priced(total) };
+    return { ...usage, models: usage.models.map((model, index) => ({ ...model, ...priced(models[index] ?? 0) })), ...priced(total) };
   }
 
   /** A turn that never reached the agent is free, and so is one that the agent has started by itself without reporting any usage. */

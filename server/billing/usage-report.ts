@@ -20,6 +20,7 @@ interface Row {
   cached_tokens: number;
   output_tokens: number;
   credits: number;
+  uncharged_credits: number;
 }
 
 /** Column of each dimension, and the expression for the current name of its values. */
@@ -49,9 +50,10 @@ export async function readUsage(
   // Names are looked up for the rows of the page only.
   const sql = `SELECT *, ${name} AS name FROM (
     SELECT ${column} AS key, sum(${by === "model" ? "model_turns" : "turns"}) AS turns, sum(input_tokens) AS input_tokens,
-      sum(cached_tokens) AS cached_tokens, sum(output_tokens) AS output_tokens, sum(credits) AS credits
+      sum(cached_tokens) AS cached_tokens, sum(output_tokens) AS output_tokens, sum(credits) AS credits,
+      sum(uncharged_credits) AS uncharged_credits
     FROM usage WHERE ${where} GROUP BY ${column}
-    ORDER BY ${by === "day" ? "key" : "credits DESC, sum(input_tokens + output_tokens) DESC, key"} LIMIT ? OFFSET ?)`;
+    ORDER BY ${by === "day" ? "key" : "sum(credits + uncharged_credits) DESC, sum(input_tokens + output_tokens) DESC, key"} LIMIT ? OFFSET ?)`;
   const params = [...used.map(({ value }) => value), limit, offset];
   const rows = await storage.query<Row>({ kind: "registry", tenantId }, sql, params);
   return rows.map((row) => ({
@@ -62,5 +64,6 @@ export async function readUsage(
     cachedInputTokens: row.cached_tokens,
     outputTokens: row.output_tokens,
     credits: fromMicros(row.credits),
+    ...(row.uncharged_credits === 0 ? {} : { unchargedCredits: fromMicros(row.uncharged_credits) }),
   }));
 }

@@ -1,19 +1,20 @@
 import type { SqlValue, Statement } from "./requests.ts";
 
 /*
- * Statements that add entries to the credit ledger. All entries of a turn have the user and the time of its first reservation, so that
- * they count in the same day and month. They name the session, too, because a fork has the same turns in its log.
+ * Statements that add entries to the credit ledger, or change the row of a turn that is not charged. All entries of a turn have the user
+ * and the time of its first reservation, so that they count in the same day and month. They name the session, too, because a fork has the
+ * same turns in its log.
  */
 
 const INSERT = "INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)";
 
-/** Returns the statement that releases what is still reserved for a turn. */
-export function releaseTurn(sessionId: string, turnId: string, now: number): Statement {
+/** Returns the statements that release what is still reserved for a turn. */
+export function releaseTurn(sessionId: string, turnId: string, now: number): Statement[] {
   return release("session_id = ? AND turn_id = ?", [sessionId, turnId], now);
 }
 
-/** Returns the statement that releases what is still reserved for the turns of a session. */
-export function releaseSession(sessionId: string, now: number): Statement {
+/** Returns the statements that release what is still reserved for the turns of a session. */
+export function releaseSession(sessionId: string, now: number): Statement[] {
   return release("session_id = ?", [sessionId], now);
 }
 
@@ -27,15 +28,25 @@ export function chargeTurn(sessionId: string, turnId: string, amount: number, no
   };
 }
 
-/** Selects the turns with reserved credits. The condition must be written as in the index that it uses. */
-export function heldWhere(condition: string): string {
-  return `SELECT session_id, turn_id, user_id, turn_time, -sum(amount) AS amount FROM credit_ledger
-    WHERE kind IN ('reservation', 'release') AND ${condition} GROUP BY session_id, turn_id HAVING sum(amount) < 0`;
+/** Returns the statement that counts the cost of an uncharged turn against the budget, in place of its reservation. Idempotent. */
+export function countUnchargedTurn(sessionId: string, turnId: string, amount: number): Statement {
+  return {
+    sql: "UPDATE uncharged_turns SET amount = ?, is_open = 0 WHERE session_id = ? AND turn_id = ?",
+    params: [amount, sessionId, turnId],
+  };
 }
 
-function release(condition: string, params: readonly SqlValue[], now: number): Statement {
-  return {
-    sql: `${INSERT} SELECT 'release', amount, session_id, turn_id, user_id, turn_time, ? FROM (${heldWhere(condition)})`,
-    params: [now, ...params],
-  };
+/** Selects the turns with reserved credits. */
+export function heldWhere(condition: string): string {
+  return `SELECT session_id, turn_id, user_id, turn_time, amount FROM credit_holds WHERE amount > 0 AND ${condition}`;
+}
+
+function release(condition: string, params: readonly SqlValue[], now: number): Statement[] {
+  return [
+    {
+      sql: `${INSERT} SELECT 'release', amount, session_id, turn_id, user_id, turn_time, ? FROM (${heldWhere(condition)})`,
+      params: [now, ...params],
+    },
+    { sql: `UPDATE uncharged_turns SET amount = 0, is_open = 0 WHERE is_open = 1 AND ${condition}`, params },
+  ];
 }

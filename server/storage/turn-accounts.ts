@@ -1,6 +1,6 @@
 import type { DurableEvent, ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
 import { toScaled } from "../foundation/decimal.ts";
-import { chargeTurn, releaseTurn } from "./credit-entries.ts";
+import { chargeTurn, countUnchargedTurn, releaseTurn } from "./credit-entries.ts";
 import { BY_GATEWAY, journalEntry } from "./journal-entry.ts";
 import type { Statement } from "./requests.ts";
 
@@ -9,13 +9,17 @@ const CREDIT_PLACES = 6;
 /** Largest number of tokens that a turn counts for, so that no agent can make the sums exceed what SQLite can store. */
 const LARGEST_COUNT = 1e12;
 
+const CREDIT_FIELDS = ["credits", "unchargedCredits"] as const;
+type CreditField = (typeof CREDIT_FIELDS)[number];
+
 const ADD_USAGE = `
   INSERT INTO usage (day, session_id, user_id, project_id, model, agent_type, turns, model_turns,
-    input_tokens, cached_tokens, output_tokens, credits)
-  SELECT ?, id, coalesce(turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, 1, ?, ?, ?, ? FROM sessions WHERE id = ?
+    input_tokens, cached_tokens, output_tokens, credits, uncharged_credits)
+  SELECT ?, id, coalesce(turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, 1, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
   ON CONFLICT DO UPDATE SET turns = turns + excluded.turns, model_turns = model_turns + 1,
     input_tokens = input_tokens + excluded.input_tokens, cached_tokens = cached_tokens + excluded.cached_tokens,
-    output_tokens = output_tokens + excluded.output_tokens, credits = credits + excluded.credits`;
+    output_tokens = output_tokens + excluded.output_tokens, credits = credits + excluded.credits,
+    uncharged_credits = uncharged_credits + excluded.uncharged_credits`;
 
 /**
  * Returns the statements that charge a turn and count its usage when it ends. They run in the transaction that applies the event to the
@@ -33,19 +37,20 @@ export function accountsOf(event: DurableEvent): Statement[] {
       const { usage, turnId, sessionId, ts } = event;
       const release = releaseTurn(sessionId, turnId, ts);
       // Also turns that were withdrawn from the queue, or cut off by forking the session.
-      if (usage === undefined || (event.type === "turn_stopped" && isUnused(usage))) return [release];
-      return [...charge(usage, turnId, sessionId, ts), release, ...usageRows(usage, sessionId, ts)];
+      if (usage === undefined || (event.type !== "turn_complete" && isUnused(usage))) return release;
+      return [...charge(usage, turnId, sessionId, ts), ...release, ...usageRows(usage, sessionId, ts)];
     }
     default:
       return [];
   }
 }
 
-function isUnused({ inputTokens, outputTokens, credits }: TurnUsage): boolean {
-  return inputTokens === 0 && outputTokens === 0 && microsOf(credits) === 0;
+function isUnused({ inputTokens, outputTokens, credits, unchargedCredits }: TurnUsage): boolean {
+  return inputTokens === 0 && outputTokens === 0 && microsOf(credits ?? unchargedCredits) === 0;
 }
 
-function charge({ credits }: TurnUsage, turnId: string, sessionId: string, time: number): Statement[] {
+function charge({ credits, unchargedCredits }: TurnUsage, turnId: string, sessionId: string, time: number): Statement[] {
+  if (unchargedCredits !== undefined) return [countUnchargedTurn(sessionId, turnId, microsOf(unchargedCredits))];
   const amount = microsOf(credits);
   if (credits === undefined || amount === 0) return [];
   const entry = { type: "credits.spent", subject: `sessions/${sessionId}`, data: { turnId, amount: credits } } as const;
@@ -55,15 +60,15 @@ function charge({ credits }: TurnUsage, turnId: string, sessionId: string, time:
 /** Returns one statement for each model. What was charged for the turn as a whole counts for the first one. */
 function usageRows(usage: TurnUsage, sessionId: string, time: number): Statement[] {
   const models: ModelUsage[] = usage.models === undefined || usage.models.length === 0 ? [{ ...usage, model: "" }] : usage.models;
-  const rest = microsOf(usage.credits) - models.reduce((sum, { credits }) => sum + microsOf(credits), 0);
+  const restOf = (field: CreditField) => microsOf(usage[field]) - models.reduce((sum, model) => sum + microsOf(model[field]), 0);
   const day = new Date(time).toISOString().slice(0, 10);
-  return models.map(({ model, inputTokens, outputTokens, cachedInputTokens = 0, credits }, index) => {
+  return models.map(({ model, inputTokens, outputTokens, cachedInputTokens = 0, ...own }, index) => {
     const isFirst = index === 0;
     const tokens = [inputTokens, cachedInputTokens, outputTokens].map((count) => Math.min(count, LARGEST_COUNT));
-    const charged = microsOf(credits) + (isFirst ? rest : 0);
+    const credits = CREDIT_FIELDS.map((field) => microsOf(own[field]) + (isFirst ? restOf(field) : 0));
     return {
       sql: ADD_USAGE,
-      params: [day, model, isFirst ? 1 : 0, ...tokens, charged, sessionId],
+      params: [day, model, isFirst ? 1 : 0, ...tokens, ...credits, sessionId],
     };
   });
 }

@@ -23,7 +23,7 @@ export interface TransferServices {
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
-  readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType">;
+  readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType" | "pricing">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;

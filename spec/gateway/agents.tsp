@@ -14,7 +14,7 @@ model TokenPricing {
   outputTokens?: Decimal = "0";
 }
 
-/** Price of an agent's turns in credits. Tenants that were never granted credits are not charged. */
+/** Price of an agent's turns in credits. Tenants that were never granted credits are not charged, but their limits apply. */
 model AgentPricing {
   /**
    * Credits to reserve before a turn starts, at least the cost of one request to the model. The turn fails with `INSUFFICIENT_CREDITS` if

@@ -46,7 +46,7 @@ model Cost {
   currency: string;
 }
 
-/** Total usage of a session. Failed turns are not included. */
+/** Total usage of a session. Failed turns are not included; `GET /api/v1/billing/usage` includes them. */
 model SessionUsage {
   /** Input tokens of all turns. */
   inputTokens: Count;
@@ -84,6 +84,9 @@ model TurnUsage {
 
   /** Credits that the turn was charged. Absent if it is not charged. */
   credits?: Decimal;
+
+  /** Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`. */
+  unchargedCredits?: Decimal;
 }
 
 /** Tokens that a turn has used with one model. */
@@ -104,6 +107,9 @@ model ModelUsage {
 
   /** Credits that these tokens were charged. Absent if they were not charged by themselves. */
   credits?: Decimal;
+
+  /** Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. */
+  unchargedCredits?: Decimal;
 }
 
 /** Owner of a repository at GitHub: a user or an organization. */

@@ -114,7 +114,10 @@ model TurnError {
   /** True if the same turn may succeed when it is run again. */
   retryable: boolean;
 
-  /** Usage that was charged. Present if the turn ended because the credits or the budget ran out; all other failed turns are free. */
+  /**
+   * Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
+   * credits or the budget ran out; all other failed turns are free.
+   */
   usage?: TurnUsage;
 }
 
@@ -525,6 +528,9 @@ model UsageUpdated {
 
   /** Credits spent so far. Absent if the turn is not charged. */
   creditsSpent?: Decimal;
+
+  /** Price so far of a turn that is not charged, as in `TurnUsage`. */
+  unchargedCredits?: Decimal;
 }
 
 /**

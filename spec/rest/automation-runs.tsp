@@ -75,7 +75,7 @@ model RecordedRun {
   /** End time. Absent if the run has not ended. */
   endedAt?: Instant;
 
-  /** Cost in credits. Absent if the run has not ended, or if turns are not charged. */
+  /** Cost in credits, whether or not they were charged. Absent if the run has not ended, or if its turns were free. */
   cost?: Decimal;
 
   /** Reason of the failure. Absent for other runs. */

@@ -116,7 +116,7 @@ model RecordedStep {
   /** End time. Absent if the step has not ended. */
   endedAt?: Instant;
 
-  /** Cost in credits. Absent if the step has not ended, or if turns are not charged. */
+  /** Cost in credits, whether or not they were charged. Absent if the step has not ended, or if its turn was free. */
   cost?: Decimal;
 
   /** Reason of the failure. Absent for other steps. */

@@ -296,7 +296,10 @@ model NewAutomation {
   timeoutMinutes?: TimeoutMinutes = 60;
   report?: AutomationReport = AutomationReport.`never`;
 
-  /** Maximum cost of a run in credits. By default there is no limit. */
+  /**
+   * Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
+   * an agent of the automation has no price.
+   */
   maxCost?: CreditAmount;
 }
 
@@ -329,7 +332,7 @@ model AutomationPatch {
   timeoutMinutes?: TimeoutMinutes;
   report?: AutomationReport;
 
-  /** Maximum cost of a run in credits; null for no limit. */
+  /** Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`. */
   maxCost?: CreditAmount | null;
 }
 

@@ -132,7 +132,7 @@ model UsageItem {
   /** Current name of the session, or address of the user. Absent if there is none. */
   name?: string;
 
-  /** Number of turns that ended, without those that were stopped before they used anything. By model, a turn counts for each model that it used. */
+  /** Number of turns that ended, without those that were stopped or failed before they used anything. By model, a turn counts for each model that it used. */
   turns: Count;
 
   /** Input tokens, including cached ones. */
@@ -146,9 +146,12 @@ model UsageItem {
 
   /** Credits that the turns were charged. */
   credits: Decimal;
+
+  /** Price of the turns that were not charged because the tenant was never granted credits. Absent if it is 0. */
+  unchargedCredits?: Decimal;
 }
 
-/** A page of usage: days in their order, everything else by credits, then by tokens, the most first. */
+/** A page of usage: days in their order, everything else by credits, charged or not, then by tokens, the most first. */
 model UsagePage is Page<UsageItem>;
 
 /** Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted. */
@@ -166,7 +169,7 @@ model SpendingLimits {
   month?: SpendingLimit;
 }
 
-/** Budget of a tenant. It applies to turns that are charged. */
+/** Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged. */
 model Budget {
   /** Limits for the tenant as a whole. */
   tenant?: SpendingLimits;
@@ -220,8 +223,8 @@ interface Billing {
   export(...LedgerFilter): Stream<"text/csv"> | Problem;
 
   /**
-   * Sums up the usage of turns, also of deleted sessions. Turns that failed are not included, unless they were charged because the
-   * credits or the budget ran out.
+   * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+   * reported. They have no credits, unless they ended because the credits or the budget ran out.
    */
   @get
   @route("/usage")
@@ -259,7 +262,11 @@ interface Billing {
   @permission(Permission.billingRead)
   readBudget(): Versioned<Budget> | NotModified | Problem;
 
-  /** Replaces the budget. It applies at once, also to running turns when they reserve more credits. */
+  /**
+   * Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
+   * or changed limit cannot hold: if no agent has a price, if it is for a user who is not a member, if its period is unknown, or if it is a
+   * soft limit above the hard one. Stored limits can always be kept or removed.
+   */
   @put
   @route("/budget")
   @permission(Permission.billingWrite)

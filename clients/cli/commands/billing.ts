@@ -14,7 +14,7 @@ export async function balance(line: CommandLine): Promise<ExitCode> {
   const { body } = await restClient(line).billing.balance();
   if (line.has("json")) printJson(body);
   else if (body.charged) print(`${body.available} credits, and ${body.reserved} reserved for turns that run or wait`);
-  else print("Turns are not charged, because the tenant was never granted credits.");
+  else print("Turns are not charged, because the tenant was never granted credits. Limits apply all the same.");
   return EXIT.done;
 }
 

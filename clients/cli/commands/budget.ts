@@ -32,7 +32,7 @@ export async function limit(line: CommandLine): Promise<ExitCode> {
   const change = (limits: SpendingLimits = {}) => changed(limits, line);
   const after: Budget =
     member !== undefined
-      ? { ...body, members: { ...body.members, [member]: change(body.members?.[member]) } }
+      ? { ...body, members: withMember(body.members, member, change(body.members?.[member])) }
       : isForEach
         ? { ...body, eachMember: change(body.eachMember) }
         : { ...body, tenant: change(body.tenant) };
@@ -40,6 +40,13 @@ export async function limit(line: CommandLine): Promise<ExitCode> {
   if (line.has("json")) printJson(written.body);
   else process.stderr.write("Changed the budget.\n");
   return EXIT.done;
+}
+
+/** Sets the limits of a member. Removes the entry with its last limit, as an empty one would exempt them from the limits for each member. */
+function withMember(members: Budget["members"] = {}, userId: string, limits: SpendingLimits): Record<string, SpendingLimits> {
+  const { [userId]: _before, ...others } = members;
+  const hasLimit = [limits.day, limits.month].some((limit) => (limit?.hard ?? limit?.soft) !== undefined);
+  return hasLimit ? { ...members, [userId]: limits } : others;
 }
 
 /** Returns the limits with the one that the command line names set or removed. */

@@ -15,12 +15,15 @@ export async function usage(line: CommandLine): Promise<ExitCode> {
   const found: UsageItem[] = [];
   const query = { by, limit: 200, ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
   for await (const item of restClient(line).billing.usage(query)) found.push(item);
-  const rows = found.map(({ key, name, turns, inputTokens, cachedInputTokens, outputTokens, credits }) => [
+  const hasUncharged = found.some(({ unchargedCredits }) => unchargedCredits !== undefined);
+  const headings = [by.toUpperCase(), "TURNS", "TOKENS IN", "CACHED", "TOKENS OUT", "CREDITS", ...(hasUncharged ? ["UNCHARGED"] : [])];
+  const rows = found.map(({ key, name, turns, inputTokens, cachedInputTokens, outputTokens, credits, unchargedCredits = "0" }) => [
     oneLine(name ?? key, NAME_LENGTH) || "-",
     ...[turns, inputTokens, cachedInputTokens, outputTokens].map(String),
     credits,
+    ...(hasUncharged ? [unchargedCredits] : []),
   ]);
   if (line.has("json")) printJson(found);
-  else print(columns([[by.toUpperCase(), "TURNS", "TOKENS IN", "CACHED", "TOKENS OUT", "CREDITS"], ...rows], process.stdout.columns));
+  else print(columns([headings, ...rows], process.stdout.columns));
   return EXIT.done;
 }

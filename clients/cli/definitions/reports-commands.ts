@@ -105,7 +105,8 @@ export const REPORTS_COMMANDS: readonly Command[] = [
     name: "billing limit",
     about: "limit the credits that turns spend in a day or month",
     example: "diminuendo billing limit day 100 --member jonas.brandt",
-    details: "Without CREDITS, removes the limit. A turn that would exceed it fails. A soft limit only adds an entry to the audit.",
+    details:
+      "Without CREDITS, removes the limit. A turn that would exceed it fails; a soft limit only notifies. Limits count the turns of agents with a price, also if no credits were granted.",
     arguments: [
       { name: "PERIOD", choices: ["day", "month"] },
       { name: "CREDITS", isOptional: true },

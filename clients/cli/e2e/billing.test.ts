@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { shareGateway } from "../../testing/gateway-process.ts";
+import { WITH_PRICED_AGENT } from "../../testing/priced-agents.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
-const gateway = shareGateway();
+const gateway = shareGateway(WITH_PRICED_AGENT);
 
 async function run(...args: readonly string[]) {
   const { url, dataDir } = await gateway();
@@ -11,7 +12,10 @@ async function run(...args: readonly string[]) {
 
 test("credits are granted at the gateway and on its host, and listed with the usage", async () => {
   expect(await run("run", "Hello", "--agent", "echo")).toMatchObject({ code: 0 });
-  expect((await run("billing", "balance")).output).toBe("Turns are not charged, because the tenant was never granted credits.\n");
+  expect(await run("run", "Hello", "--agent", "priced")).toMatchObject({ code: 0 });
+  expect((await run("billing", "balance")).output).toBe(
+    "Turns are not charged, because the tenant was never granted credits. Limits apply all the same.\n",
+  );
   expect((await run("billing", "grant", "250", "--note", "Invoice 42")).errors).toBe("Granted 250 credits.\n");
   expect(await run("operator", "grant", "0.5", "--tenant", "dev")).toMatchObject({
     code: 0,
@@ -21,7 +25,9 @@ test("credits are granted at the gateway and on its host, and listed with the us
   const { output } = await run("billing", "ledger");
   expect(output).toMatch(/^TIME \(UTC\) .*\n.* grant +0\.5 +\n.* grant +250 +\S+ +Invoice 42\n$/);
   expect((await run("billing", "ledger", "--csv")).output.split("\r\n")).toHaveLength(4);
-  expect((await run("usage", "--by", "agent")).output).toMatch(/^AGENT +TURNS .*\necho +1 +\d+ +0 +\d+ +0\n$/);
+  expect((await run("usage", "--by", "agent")).output).toMatch(
+    /^AGENT +TURNS .* UNCHARGED\npriced +1 +\d+ +0 +\d+ +0 +2\necho +1 +\d+ +0 +\d+ +0 +0\n$/,
+  );
 });
 
 test("limits are set and removed one by one", async () => {
@@ -29,7 +35,7 @@ test("limits are set and removed one by one", async () => {
     ["day", "100"],
     ["month", "800", "--soft"],
     ["day", "20", "--each-member"],
-    ["month", "90", "--member", "kim"],
+    ["month", "90", "--member", "dev-user-001"],
   ]) {
     expect(await run("billing", "limit", ...args)).toMatchObject({ code: 0, errors: "Changed the budget.\n" });
   }
@@ -39,9 +45,15 @@ test("limits are set and removed one by one", async () => {
     ["FOR", "DAY", "SOFT", "MONTH", "SOFT"],
     ["the tenant", "-", "-", "-", "800"],
     ["each member", "20", "-", "-", "-"],
-    ["kim", "-", "-", "90", "-"],
+    ["dev-user-001", "-", "-", "90", "-"],
     [""],
   ]);
+  const removed = await run("billing", "limit", "month", "--member", "dev-user-001", "--json");
+  expect(JSON.parse(removed.output).members).toEqual({});
+  expect(await run("billing", "limit", "day", "5", "--member", "kim")).toMatchObject({
+    code: 1,
+    errors: expect.stringContaining("not a member"),
+  });
 });
 
 test.each([

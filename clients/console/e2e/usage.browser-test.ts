@@ -1,27 +1,28 @@
 import { expect, test } from "vitest";
 import { shareBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
+import { WITH_PRICED_AGENT } from "../../testing/priced-agents.ts";
 import { DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-const gateway = shareGateway();
+const gateway = shareGateway(WITH_PRICED_AGENT);
 const browser = shareBrowser();
 
 test("an owner sees the usage, grants credits and sets a budget", async () => {
   const { url } = await gateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
-  const { session } = await client.createSession({ agentType: "echo", name: "Greeting" });
+  const { session } = await client.createSession({ agentType: "priced", name: "Greeting" });
   await (await (await client.join(session.id)).runTurn("Hello")).ended;
   client.close();
 
   const { page, complaints } = await openConsole(await browser(), `${url}/settings/usage`);
   await page.getByText("no credits were granted yet").waitFor();
   await page.getByRole("img", { name: /^Tokens by day: \d+ in total/ }).waitFor();
-  await page.getByRole("row", { name: /^echo 1 \d+$/ }).waitFor();
+  await page.getByRole("row", { name: /^priced 1 \d+ 2$/ }).waitFor();
   await page.getByText("Show the days as a table").click();
-  await page.getByRole("row", { name: /^\d{4}-\d\d-\d\d 1 \d+$/ }).waitFor();
+  await page.getByRole("row", { name: /^\d{4}-\d\d-\d\d 1 \d+ 2$/ }).waitFor();
 
   await page.getByRole("button", { name: "Grant credits" }).click();
   await page.getByLabel("Credits", { exact: true }).fill("-5");
@@ -33,13 +34,13 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
 
   const limit = page.getByRole("group", { name: "Everybody together" }).getByLabel("Limit a day");
   await limit.fill("100");
-  await page.getByLabel("Limits for one member: User ID").fill("jonas");
+  await page.getByLabel("Limits for one member: User ID").fill("dev-user-001");
   await page.getByRole("button", { name: "Limits for one member" }).click();
-  await page.getByRole("group", { name: "jonas" }).getByLabel("Warn at, a month").fill("20");
+  await page.getByRole("group", { name: "dev-user-001" }).getByLabel("Warn at, a month").fill("20");
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText("The budget is saved.").waitFor();
   const { body } = await new RestClient({ url }).billing.readBudget();
-  expect(body).toEqual({ tenant: { day: { hard: "100" } }, members: { jonas: { month: { soft: "20" } } } });
+  expect(body).toEqual({ tenant: { day: { hard: "100" } }, members: { "dev-user-001": { month: { soft: "20" } } } });
 
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme });

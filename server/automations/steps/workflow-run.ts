@@ -220,10 +220,10 @@ export class WorkflowRun {
     });
   }
 
-  /** Records what a step has cost so far, and stops the run if all of them exceed its limit. */
+  /** Records what a step has cost so far, and stops the run if all of them exceed its limit. A step that fails is free. */
   #spend(place: number, credits: string | null): void {
-    if (credits === null) return;
-    this.#spent.set(place, toScaled(credits, PLACES));
+    if (credits === null) this.#spent.delete(place);
+    else this.#spent.set(place, toScaled(credits, PLACES));
     const { maxCost } = this.#workflow.run.definition;
     if (maxCost === undefined || this.#total() <= toScaled(maxCost, PLACES)) return;
     this.#limit.abort({ code: "BUDGET_EXCEEDED", message: `The run exceeded its limit of ${maxCost} credits.` } satisfies RunError);

@@ -53,7 +53,7 @@ export class SessionTally {
       else if (kind === SECTION.answer) answers.push(storeJournaledAnswer(JSON.parse(text) as KeptAnswer));
       // Its credits are released in the same transaction, because no gateway looks at a deleted session again.
       else if (kind === SECTION.deleted)
-        deletion = [releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Origin)];
+        deletion = [...releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Origin)];
     }
     if (!isNotable && this.#totals.status === "running") return [];
     if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };

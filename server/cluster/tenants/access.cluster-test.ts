@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { OWN_SCHEMA } from "../../storage/database-pool.ts";
 import { ADA, apiOf } from "../../tenants/testing/test-tenants.ts";
@@ -74,7 +75,8 @@ test("changes of roles, members, API keys and flags hold at all gateways once on
 });
 
 test("of requests that race at three gateways, as many succeed as at one", async () => {
-  const { all, a, b, start } = await startThreeGateways({ config: { autoJoinRole: null } });
+  const catalogue = new AgentCatalogue({ priced: { runtime: "demo", script: "echo", pricing: { reserve: "1" } } });
+  const { all, a, b, start } = await startThreeGateways({ catalogue, config: { autoJoinRole: null } });
   expect(await statusesOf(all.map(({ url }, at) => apiOf(url, `globex~first${at}`)("GET", "sessions")))).toEqual([200, 403, 403]);
   expect(await statusesOf(all.map(({ ada }) => ada("GET", "sessions")))).toEqual([200, 200, 200]);
 

@@ -8,7 +8,7 @@ import { projectNamespace } from "../namespaces.ts";
  * @throws GatewayError CONFIG_UNAVAILABLE
  */
 export async function projectDefaults(
-  store: ConfigStore,
+  store: Pick<ConfigStore, "tenant">,
   tenantId: string,
   projectId: string,
 ): Promise<Pick<Project, "agentType" | "repository">> {

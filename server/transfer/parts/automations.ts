@@ -3,8 +3,10 @@ import type { ArchivedAutomation } from "../../../generated/gateway/types.ts";
 import type { Definition, StoredAutomation } from "../../automations/automation.ts";
 import { requireActing } from "../../automations/automation-access.ts";
 import { insertAutomation } from "../../automations/automation-store.ts";
+import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
 import { checkDefinition } from "../../automations/check-definition.ts";
 import { hasProject } from "../../configuration/project-checks.ts";
+import { projectDefaults } from "../../configuration/projects/project-defaults.ts";
 import { omitUndefined } from "../../foundation/omit-undefined.ts";
 import { canonicalId, requirePermission } from "../../request/authorize.ts";
 import { newToken } from "../../security/random-token.ts";
@@ -28,6 +30,8 @@ export const automations: ArchivePart<"automations"> = {
   async importer(context) {
     const { storage, tenantId, membership, by, sessions, now } = context;
     const { automations: store, webhooks } = context.automations;
+    const defaultAgent = async (_: string, projectId: string) =>
+      (await projectDefaults(context.configStore, tenantId, projectId)).agentType;
     let count = (await store.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations)).length;
     return async (item, { warn }) => {
       requirePermission(membership, "automation:write");
@@ -41,6 +45,8 @@ export const automations: ArchivePart<"automations"> = {
       const hasWebhook = definition.triggers.some(({ type }) => type === "webhook");
       if (problem !== null) warn(`The automation "${name}" is paused. ${problem}`);
       else if (hasWebhook) warn(`The webhook of the automation "${name}" has a new URL. Enter it at the service that calls it.`);
+      const [unlimited] = await unlimitedAgents(definition, tenantId, { catalogue: context.catalogue, defaultAgent });
+      if (unlimited !== undefined) warn(`The cost limit of the automation "${name}" does not hold: the agent "${unlimited}" has no price.`);
       return async () => {
         const time = now();
         const automation: StoredAutomation = {

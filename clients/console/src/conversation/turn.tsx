@@ -216,10 +216,10 @@ function End({ turn, onRepeat, onRewind }: TurnProperties): JSX.Element | null {
       </div>
     );
   }
-  const { inputTokens, outputTokens, cost, credits } = end.usage;
+  const { inputTokens, outputTokens, cost, credits, unchargedCredits } = end.usage;
   const reason = end.type === "turn_stopped" ? text.stopped : text.endings[end.stopReason];
   const price = credits !== undefined ? text.credits(credits) : cost === undefined ? "" : `${cost.amount} ${cost.currency}`;
-  const facts = [reason, took, text.tokens(inputTokens + outputTokens), price];
+  const facts = [reason, took, text.tokens(inputTokens + outputTokens), price, unchargedCredits && text.unchargedCredits(unchargedCredits)];
   return (
     <footer class="turn-end">
       <span>{facts.filter(Boolean).join(" · ")}</span>

@@ -150,6 +150,7 @@ export const text = {
     refusal: "The agent declined to continue",
   },
   credits: (credits: string) => `${credits} ${credits === "1" ? "credit" : "credits"}`,
+  unchargedCredits: (credits: string) => `${credits} ${credits === "1" ? "credit" : "credits"} (not charged)`,
   tokens: (tokens: number) => (tokens === 0 ? "" : count(tokens, "token", "tokens")),
   earlierParts: (parts: number) => `Show ${count(parts, "earlier step", "earlier steps")}`,
   takeBack: "Take back",

@@ -30,6 +30,7 @@ export const usageText = {
   tokens: "Tokens",
   cached: (share: number) => `${number(Math.round(share * 100))} % cached`,
   credits: "Credits",
+  uncharged: "Uncharged credits",
   groups: { user: "By person", project: "By project", agent: "By agent", model: "By model" } satisfies Partial<Record<UsageGroup, string>>,
   nameless: { user: "Started by agents", project: "No project", agent: "", model: "Not reported" },
   nothing: "No turns in this period.",
@@ -39,8 +40,8 @@ export const usageText = {
 
   budget: "Budget",
   budgetWhy:
-    "Turns that would exceed a limit are rejected until the next day or month (UTC). A warning level only adds an entry to the audit. Empty fields set no limit.",
-  budgetUncharged: "Limits apply once credits were granted.",
+    "Turns that would exceed a limit are rejected until the next day or month (UTC). A warning level only notifies. Only agents with a price count. Empty fields set no limit.",
+  budgetUncharged: "Limits apply although turns are not charged.",
   who: { tenant: "Everybody together", eachMember: "Each member" } satisfies Record<Who, string>,
   fields: {
     day: { soft: "Warn at, a day", hard: "Limit a day" },

@@ -68,6 +68,7 @@ interface UsageTableProperties {
 
 export function UsageTable({ items, heading, nameless, isCharged, names }: UsageTableProperties): JSX.Element {
   if (items.length === 0) return <p class="soft padded">{text.nothing}</p>;
+  const hasUncharged = items.some(({ unchargedCredits }) => unchargedCredits !== undefined);
   return (
     <table class="usage-table">
       <thead>
@@ -76,6 +77,7 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
           <th scope="col">{text.turns}</th>
           <th scope="col">{text.tokens}</th>
           {isCharged && <th scope="col">{text.credits}</th>}
+          {hasUncharged && <th scope="col">{text.uncharged}</th>}
         </tr>
       </thead>
       <tbody>
@@ -87,6 +89,7 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
               {number(tokensOf(item))}
             </td>
             {isCharged && <td>{item.credits}</td>}
+            {hasUncharged && <td>{item.unchargedCredits ?? "0"}</td>}
           </tr>
         ))}
       </tbody>

@@ -3537,8 +3537,8 @@ export class BillingRest {
   }
 
   /**
-   * Sums up the usage of turns, also of deleted sessions. Turns that failed are not included, unless they were charged because the
-   * credits or the budget ran out.
+   * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+   * reported. They have no credits, unless they ended because the credits or the budget ran out.
    *
    * Requires `billing:read`. `GET /api/v1/billing/usage`.
    */
@@ -3566,7 +3566,9 @@ export class BillingRest {
   }
 
   /**
-   * Replaces the budget. It applies at once, also to running turns when they reserve more credits.
+   * Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
+   * or changed limit cannot hold: if no agent has a price, if it is for a user who is not a member, if its period is unknown, or if it is a
+   * soft limit above the hard one. Stored limits can always be kept or removed.
    *
    * Requires `billing:write`. `PUT /api/v1/billing/budget`.
    */

@@ -140,7 +140,7 @@ export interface AgentPage {
   nextCursor: Cursor | null;
 }
 
-/** Price of an agent's turns in credits. Tenants that were never granted credits are not charged. */
+/** Price of an agent's turns in credits. Tenants that were never granted credits are not charged, but their limits apply. */
 export interface AgentPricing {
   /**
    * Credits to reserve before a turn starts, at least the cost of one request to the model. The turn fails with `INSUFFICIENT_CREDITS` if
@@ -510,7 +510,7 @@ export interface AutomationPatch {
   catchUp?: CatchUpPolicy;
   timeoutMinutes?: TimeoutMinutes;
   report?: AutomationReport;
-  /** Maximum cost of a run in credits; null for no limit. */
+  /** Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`. */
   maxCost?: CreditAmount | null;
 }
 
@@ -569,7 +569,7 @@ export type AutomationTriggers = AutomationTrigger[];
 /** Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes. */
 export type Base64 = string;
 
-/** Budget of a tenant. It applies to turns that are charged. */
+/** Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged. */
 export interface Budget {
   /** Limits for the tenant as a whole. */
   tenant?: SpendingLimits;
@@ -2898,6 +2898,8 @@ export interface ModelUsage {
   cachedInputTokens?: Count;
   /** Credits that these tokens were charged. Absent if they were not charged by themselves. */
   credits?: Decimal;
+  /** Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. */
+  unchargedCredits?: Decimal;
 }
 
 /** Request body for answering a question or permission request. */
@@ -2943,7 +2945,10 @@ export interface NewAutomation {
   catchUp?: CatchUpPolicy;
   timeoutMinutes?: TimeoutMinutes;
   report?: AutomationReport;
-  /** Maximum cost of a run in credits. By default there is no limit. */
+  /**
+   * Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
+   * an agent of the automation has no price.
+   */
   maxCost?: CreditAmount;
 }
 
@@ -3651,7 +3656,7 @@ export interface RecordedRun {
   startedAt?: Instant;
   /** End time. Absent if the run has not ended. */
   endedAt?: Instant;
-  /** Cost in credits. Absent if the run has not ended, or if turns are not charged. */
+  /** Cost in credits, whether or not they were charged. Absent if the run has not ended, or if its turns were free. */
   cost?: Decimal;
   /** Reason of the failure. Absent for other runs. */
   error?: RunError;
@@ -3688,7 +3693,7 @@ export interface RecordedStep {
   startedAt?: Instant;
   /** End time. Absent if the step has not ended. */
   endedAt?: Instant;
-  /** Cost in credits. Absent if the step has not ended, or if turns are not charged. */
+  /** Cost in credits, whether or not they were charged. Absent if the step has not ended, or if its turn was free. */
   cost?: Decimal;
   /** Reason of the failure. Absent for other steps. */
   error?: RunError;
@@ -4587,7 +4592,7 @@ export interface SessionUpdated {
   session: Session;
 }
 
-/** Total usage of a session. Failed turns are not included. */
+/** Total usage of a session. Failed turns are not included; `GET /api/v1/billing/usage` includes them. */
 export interface SessionUsage {
   /** Input tokens of all turns. */
   inputTokens: Count;
@@ -5419,7 +5424,10 @@ export interface TurnError {
   message: ErrorMessage;
   /** True if the same turn may succeed when it is run again. */
   retryable: boolean;
-  /** Usage that was charged. Present if the turn ended because the credits or the budget ran out; all other failed turns are free. */
+  /**
+   * Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
+   * credits or the budget ran out; all other failed turns are free.
+   */
   usage?: TurnUsage;
 }
 
@@ -5519,6 +5527,8 @@ export interface TurnUsage {
   cost?: Cost;
   /** Credits that the turn was charged. Absent if it is not charged. */
   credits?: Decimal;
+  /** Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`. */
+  unchargedCredits?: Decimal;
 }
 
 /** Unarchives a session. Has no effect if the session is not archived. */
@@ -5611,7 +5621,7 @@ export interface UsageItem {
   key: string;
   /** Current name of the session, or address of the user. Absent if there is none. */
   name?: string;
-  /** Number of turns that ended, without those that were stopped before they used anything. By model, a turn counts for each model that it used. */
+  /** Number of turns that ended, without those that were stopped or failed before they used anything. By model, a turn counts for each model that it used. */
   turns: Count;
   /** Input tokens, including cached ones. */
   inputTokens: Count;
@@ -5621,9 +5631,11 @@ export interface UsageItem {
   outputTokens: Count;
   /** Credits that the turns were charged. */
   credits: Decimal;
+  /** Price of the turns that were not charged because the tenant was never granted credits. Absent if it is 0. */
+  unchargedCredits?: Decimal;
 }
 
-/** A page of usage: days in their order, everything else by credits, then by tokens, the most first. */
+/** A page of usage: days in their order, everything else by credits, charged or not, then by tokens, the most first. */
 export interface UsagePage {
   /** Items of this page. */
   items: UsageItem[];
@@ -5653,6 +5665,8 @@ export interface UsageUpdated {
   creditsReserved?: Decimal;
   /** Credits spent so far. Absent if the turn is not charged. */
   creditsSpent?: Decimal;
+  /** Price so far of a turn that is not charged, as in `TurnUsage`. */
+  unchargedCredits?: Decimal;
 }
 
 /** User ID: the claim `sub` of the access token. */

@@ -6513,8 +6513,8 @@ class BillingOperations:
         from_: Optional[Day] = None,
         to: Optional[Day] = None,
     ) -> UsagePage:
-        """Sums up the usage of turns, also of deleted sessions. Turns that failed are not included, unless they were charged because the
-        credits or the budget ran out.
+        """Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+        reported. They have no credits, unless they ended because the credits or the budget ran out.
 
         `GET /api/v1/billing/usage`. Requires `billing:read`.
 
@@ -6632,7 +6632,9 @@ class BillingOperations:
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
     ) -> Versioned[Budget]:
-        """Replaces the budget. It applies at once, also to running turns when they reserve more credits.
+        """Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
+        or changed limit cannot hold: if no agent has a price, if it is for a user who is not a member, if its period is unknown, or if it is a
+        soft limit above the hard one. Stored limits can always be kept or removed.
 
         `PUT /api/v1/billing/budget`. Requires `billing:write`.
 
@@ -6753,7 +6755,8 @@ class AutomationsOperations:
         - steps: Steps of a workflow, in place of `prompt`. They have sessions of their own for each run, whatever `session` is.
         - webhook_secret: Secret of the webhook trigger. Required for every scheme except `none`.
         - overlap: By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.
-        - max_cost: Maximum cost of a run in credits. By default there is no limit.
+        - max_cost: Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
+          an agent of the automation has no price.
         """
         request = Request(
             "POST",
@@ -6872,7 +6875,7 @@ class AutomationsOperations:
         - steps: All steps of a workflow. They replace the prompt.
         - triggers: All triggers. Intervals start anew.
         - webhook_secret: Secret of the webhook trigger.
-        - max_cost: Maximum cost of a run in credits; null for no limit.
+        - max_cost: Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.
         """
         request = Request(
             "PATCH",

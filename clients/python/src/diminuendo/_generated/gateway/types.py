@@ -243,7 +243,7 @@ class Cost(TypedDict):
 
 
 class SessionUsage(TypedDict):
-    """Total usage of a session. Failed turns are not included."""
+    """Total usage of a session. Failed turns are not included; `GET /api/v1/billing/usage` includes them."""
 
     inputTokens: Count
     """Input tokens of all turns."""
@@ -585,7 +585,7 @@ class TokenPricing(TypedDict):
 
 
 class AgentPricing(TypedDict):
-    """Price of an agent's turns in credits. Tenants that were never granted credits are not charged."""
+    """Price of an agent's turns in credits. Tenants that were never granted credits are not charged, but their limits apply."""
 
     reserve: Decimal
     """Credits to reserve before a turn starts, at least the cost of one request to the model. The turn fails with `INSUFFICIENT_CREDITS` if
@@ -1360,7 +1360,7 @@ class RecordedStep(TypedDict):
     endedAt: NotRequired[Instant]
     """End time. Absent if the step has not ended."""
     cost: NotRequired[Decimal]
-    """Cost in credits. Absent if the step has not ended, or if turns are not charged."""
+    """Cost in credits, whether or not they were charged. Absent if the step has not ended, or if its turn was free."""
     error: NotRequired[RunError]
     """Reason of the failure. Absent for other steps."""
 
@@ -1389,7 +1389,7 @@ class RecordedRun(TypedDict):
     endedAt: NotRequired[Instant]
     """End time. Absent if the run has not ended."""
     cost: NotRequired[Decimal]
-    """Cost in credits. Absent if the run has not ended, or if turns are not charged."""
+    """Cost in credits, whether or not they were charged. Absent if the run has not ended, or if its turns were free."""
     error: NotRequired[RunError]
     """Reason of the failure. Absent for other runs."""
 
@@ -1469,7 +1469,7 @@ class AutomationPatch(TypedDict):
     timeoutMinutes: NotRequired[TimeoutMinutes]
     report: NotRequired[AutomationReport]
     maxCost: NotRequired[Optional[CreditAmount]]
-    """Maximum cost of a run in credits; null for no limit."""
+    """Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`."""
 
 
 class AutomationRun(TypedDict):
@@ -1509,7 +1509,7 @@ class SpendingLimits(TypedDict):
 
 
 class Budget(TypedDict):
-    """Budget of a tenant. It applies to turns that are charged."""
+    """Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged."""
 
     tenant: NotRequired[SpendingLimits]
     """Limits for the tenant as a whole."""
@@ -2128,6 +2128,8 @@ class ModelUsage(TypedDict):
     """Number of the input tokens that were read from a cache. Absent if the agent does not report it."""
     credits: NotRequired[Decimal]
     """Credits that these tokens were charged. Absent if they were not charged by themselves."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of these tokens in a turn that is not charged. Absent if they have no price by themselves."""
 
 
 class TurnUsage(TypedDict):
@@ -2147,6 +2149,8 @@ class TurnUsage(TypedDict):
     """Cost of the turn. Absent if the agent reported none."""
     credits: NotRequired[Decimal]
     """Credits that the turn was charged. Absent if it is not charged."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`."""
 
 
 class TurnComplete(TypedDict):
@@ -2205,7 +2209,9 @@ class TurnError(TypedDict):
     retryable: bool
     """True if the same turn may succeed when it is run again."""
     usage: NotRequired[TurnUsage]
-    """Usage that was charged. Present if the turn ended because the credits or the budget ran out; all other failed turns are free."""
+    """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
+    credits or the budget ran out; all other failed turns are free.
+    """
 
 
 class Steered(TypedDict):
@@ -2538,6 +2544,8 @@ class UsageUpdated(TypedDict):
     """Credits reserved for the turn. Absent if the turn is not charged."""
     creditsSpent: NotRequired[Decimal]
     """Credits spent so far. Absent if the turn is not charged."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price so far of a turn that is not charged, as in `TurnUsage`."""
 
 
 WorkspacePath: TypeAlias = str
@@ -4147,7 +4155,9 @@ class NewAutomation(TypedDict):
     timeoutMinutes: NotRequired[TimeoutMinutes]
     report: NotRequired[AutomationReport]
     maxCost: NotRequired[CreditAmount]
-    """Maximum cost of a run in credits. By default there is no limit."""
+    """Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
+    an agent of the automation has no price.
+    """
 
 
 class NewCredential(TypedDict):
@@ -5885,7 +5895,7 @@ class UsageItem(TypedDict):
     name: NotRequired[str]
     """Current name of the session, or address of the user. Absent if there is none."""
     turns: Count
-    """Number of turns that ended, without those that were stopped before they used anything. By model, a turn counts for each model that it used."""
+    """Number of turns that ended, without those that were stopped or failed before they used anything. By model, a turn counts for each model that it used."""
     inputTokens: Count
     """Input tokens, including cached ones."""
     cachedInputTokens: Count
@@ -5894,10 +5904,12 @@ class UsageItem(TypedDict):
     """Output tokens."""
     credits: Decimal
     """Credits that the turns were charged."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of the turns that were not charged because the tenant was never granted credits. Absent if it is 0."""
 
 
 class UsagePage(TypedDict):
-    """A page of usage: days in their order, everything else by credits, then by tokens, the most first."""
+    """A page of usage: days in their order, everything else by credits, charged or not, then by tokens, the most first."""
 
     items: list[UsageItem]
     """Items of this page."""
