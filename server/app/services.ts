@@ -202,7 +202,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
   provisions.add(agentCredentials(credentials, catalogue));
   const mailDomains = new MailDomains(platform, now);
   const memberChanges = core.gateways.queue("members");
-  const roleChanges = new RoleChanges({ members, broadcaster, access });
+  const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
   const autoJoin = new AutoJoin({
     storage,

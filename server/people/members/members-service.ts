@@ -112,7 +112,7 @@ export class MembersService implements MembersHandlers<Call> {
     const endings = await this.#options.endingsOf(call.membership.tenantId, userId, call.origin);
     await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: null }, lastOwner, endings);
     this.#options.onRemoved(call.membership.tenantId, userId);
-    this.#applied(call, userId, null);
+    await this.#options.roleChanges.applyRemoval(call.membership.tenantId, userId, call.origin, (close) => call.afterReply(close));
   }
 
   async #existing(userId: string, call: Call): Promise<MemberRow> {
@@ -137,7 +137,7 @@ export class MembersService implements MembersHandlers<Call> {
     }
   }
 
-  #applied(call: Call, userId: string, grant: RoleGrant | null): void {
+  #applied(call: Call, userId: string, grant: RoleGrant): void {
     // The member may have sent the request.
     this.#options.roleChanges.apply(call.membership.tenantId, userId, grant, (close) => call.afterReply(close));
   }

@@ -1,8 +1,10 @@
 import { serializeMemberUpdated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../log/text-frame.ts";
+import type { OperatorAuthority } from "../../platform/operator-authority.ts";
 import type { Membership } from "../../request/membership.ts";
 import { type RoleGrant, roleFields } from "../../request/role-grant.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { Origin } from "../../storage/journal-entry.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "./member-directory.ts";
 
@@ -10,6 +12,7 @@ export interface RoleChangesOptions {
   readonly members: Pick<MemberDirectory, "assign" | "regrant">;
   readonly broadcaster: Pick<Broadcaster, "announce" | "announceToEach">;
   readonly access: OpenAccess;
+  readonly operators: Pick<OperatorAuthority, "onMemberRemoved">;
 }
 
 /** Applies stored roles of members to what they have open, and announces them to the tenant. */
@@ -32,6 +35,16 @@ export class RoleChanges {
     if (member === undefined) return;
     const isOfMember = (held: Membership) => held.member === member;
     afterReply(() => (grant === null ? access.end(isOfMember, ACCESS_ENDS.removed) : access.changed(isOfMember)));
+  }
+
+  /**
+   * Applies a removal that this gateway has stored, which may also end the authority of an operator.
+   *
+   * @param afterReply runs a function that may close the connection of the request
+   */
+  async applyRemoval(tenantId: string, userId: string, origin: Origin, afterReply: (close: () => void) => void): Promise<void> {
+    this.apply(tenantId, userId, null, afterReply);
+    await this.#options.operators.onMemberRemoved(userId, origin);
   }
 
   /**
