@@ -34,6 +34,7 @@ import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts"
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";
 import { commandsUpdate } from "./mapping/commands.ts";
 import { configOptions, modeState } from "./mapping/settings.ts";
+import { checkMcpAddresses } from "./mcp-addresses.ts";
 import { newSessionMeta, resumeMeta } from "./meta.ts";
 import { toSessionInfo } from "./session-info.ts";
 
@@ -47,6 +48,8 @@ export interface SessionMethodsOptions {
   readonly sessions: SessionsService;
   readonly directory: SessionFinder<SessionRuntime>;
   readonly catalogue: AgentCatalogue;
+  /** Private addresses and ranges in which MCP servers may be. */
+  readonly mcpNetworks: readonly string[];
   readonly broadcaster: Broadcaster;
   readonly events: EventSource;
   readonly history: HistoryService;
@@ -73,6 +76,7 @@ export class SessionMethods {
     caller.client.countSessionCall();
     const { sessions, catalogue } = this.#options;
     checkOpenParams(params);
+    await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     const { agentType = catalogue.defaultType(), ...fields } = newSessionMeta(params._meta);
     const { session: created } = await sessions.createSession(
       // An editor has files of its own.
@@ -171,6 +175,7 @@ export class SessionMethods {
     how: Omit<OpenOptions, "cwd">,
   ): Promise<LoadSessionResponse> {
     checkOpenParams(params);
+    if (caller.member.may("session:write")) await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     const session = await this.find(caller, params.sessionId);
     const activation = this.#activate(session, caller, params.mcpServers ?? []);
     const opened = await this.#open(session, caller, { ...how, cwd: params.cwd });

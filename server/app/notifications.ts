@@ -13,7 +13,7 @@ import { Answers } from "../notifications/requests/answers.ts";
 import { Reminders } from "../notifications/requests/reminders.ts";
 import { NotificationSettingsStore } from "../notifications/settings/settings-store.ts";
 import type { EncryptionKeys } from "../security/encryption-keys.ts";
-import { restrictedFetch } from "../security/restricted-fetch.ts";
+import { permittedHost, restrictedFetch } from "../security/restricted-fetch.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";
@@ -77,7 +77,7 @@ export function createNotifications(
   // The first start of the gateway creates them.
   pushKeys.get().catch((error: unknown) => warn("", "", "creating the keys for push messages failed", error));
   return {
-    settings: new NotificationsOperations({ settings, channels, storage, pushKeys, now }),
+    settings: new NotificationsOperations({ settings, channels, storage, pushKeys, isPermitted: permittedHost(webhookNetworks), now }),
     inbox: new InboxOperations(inbox, now),
     answers: new Answers({ links, inbox, directory, members, sessions }),
     async sweep(tenantIds) {

@@ -63,6 +63,7 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
   const credits = new CreditLedger(storage, budgets, now);
   const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, warn: observer.warn, now });
   const provisions = new Provisions();
+  provisions.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts);
   const directory = new SessionDirectory({
     storage,

@@ -73,6 +73,7 @@ export async function createTransports(
       sessions,
       directory,
       catalogue: core.catalogue,
+      mcpNetworks: config.webhookNetworks,
       broadcaster,
       events: storage.sessionEvents,
       history,

@@ -46,7 +46,7 @@ export function readBuiltinIdentity(
   } else if (protocol === "http:" && hostname !== "localhost") {
     problems.push("PUBLIC_URL: must begin with https://, because people send their passwords to it. Only localhost may use http.");
   }
-  const providerNetworks = readNetworks(env, "SIGN_IN_PROVIDER_NETWORKS", problems);
+  const providerNetworks = readNetworks(env, "SIGN_IN_PROVIDER_NETWORKS", devMode, problems);
   const isOpen = oneOf(env, "SIGN_UP", ["invited", "open"], "invited", problems) === "open";
   if (isOpen && !env["SMTP_URL"])
     problems.push("SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by mail.");

@@ -40,7 +40,7 @@ export interface Config
   encryptionKeys: readonly EncryptionKeyConfig[];
   /** Private addresses and ranges in which connected services may be. */
   integrationNetworks: readonly string[];
-  /** Private addresses and ranges in which the endpoints of webhooks may be. */
+  /** Private addresses and ranges in which the endpoints of webhooks and the MCP servers of members may be. */
   webhookNetworks: readonly string[];
   /** Authority that grants credits: members of the tenant with the permission `billing:write`, or only operators of the gateway. */
   creditGrants: "tenant" | "operator";
@@ -79,8 +79,8 @@ export function readConfig(variables: Env): Config {
     podium: readPodium(env, problems),
     embedding: readEmbedding(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),
-    integrationNetworks: readNetworks(env, "INTEGRATION_NETWORKS", problems),
-    webhookNetworks: readNetworks(env, "WEBHOOK_ALLOW", problems),
+    integrationNetworks: readNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
+    webhookNetworks: readNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
     creditGrants:
       oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",
     operators: env["OPERATORS"] ? env["OPERATORS"].split(",").flatMap((userId) => userId.trim() || []) : null,

@@ -1,9 +1,11 @@
 import { isAddressRange } from "./address-ranges.ts";
 import { type Env, list } from "./variables.ts";
 
-/** Reads the private addresses and ranges that the gateway may contact for one purpose. */
-export function readNetworks(env: Env, name: string, problems: string[]): readonly string[] {
+const LOOPBACK = ["127.0.0.0/8", "::1"];
+
+/** Reads the private addresses and ranges that the gateway may contact for one purpose. Dev mode adds loopback. */
+export function readNetworks(env: Env, name: string, devMode: boolean, problems: string[]): readonly string[] {
   const networks = list(env, name);
   if (!networks.every(isAddressRange)) problems.push(`${name}: must be a comma-separated list of addresses and ranges, like 10.0.0.0/8.`);
-  return networks;
+  return devMode ? [...networks, ...LOOPBACK] : networks;
 }

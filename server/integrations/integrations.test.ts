@@ -73,7 +73,7 @@ test("a wrong connection is rejected with the field that is wrong, and changes n
 
 test("a service in a private network is asked only if the operator permits the network", async () => {
   const github = await MockGithub.start();
-  const gateway = await startTestGateway();
+  const gateway = await startTestGateway({ config: { integrationNetworks: [] } });
   const { body } = await call(gateway, "PUT", GITHUB, { body: { token: GITHUB_TOKEN, url: github.apiUrl } });
   expect(body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/url" }] });
   expect(body.detail).toContain("INTEGRATION_NETWORKS");

@@ -5,6 +5,7 @@ import { actorOf } from "../configuration/actor.ts";
 import type { Call } from "../request/call.ts";
 import { checkIfMatch, etagOf, isConditional } from "../request/etag.ts";
 import { GatewayError, invalidField } from "../request/gateway-error.ts";
+import { NOT_PERMITTED } from "../security/restricted-fetch.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { MailChannel } from "./channels/mail-channel.ts";
 import type { Channel } from "./channels/message.ts";
@@ -19,6 +20,8 @@ export interface NotificationsOperationsOptions {
   readonly channels: { readonly email: MailChannel; readonly push: PushChannel; readonly webhook: Channel };
   readonly storage: Pick<Storage, "transact">;
   readonly pushKeys: Pick<PushKeys, "get">;
+  /** Whether the host of a URL may be contacted, as far as that is known without a look-up. */
+  readonly isPermitted: (url: URL) => boolean;
   /** Unix milliseconds. */
   readonly now: () => number;
 }
@@ -44,9 +47,9 @@ export class NotificationsOperations implements rest.NotificationsOperations<Cal
   }
 
   async replace({ body, ifMatch }: rest.NotificationsReplaceInput, { membership }: Call) {
-    const { settings } = this.#options;
+    const { settings, isPermitted } = this.#options;
     const { tenantId, userId } = membership;
-    checkSettings(body);
+    checkSettings(body, isPermitted);
     let cas: number | undefined;
     if (isConditional(ifMatch)) {
       const { version } = await settings.read(tenantId, userId);
@@ -93,7 +96,9 @@ export class NotificationsOperations implements rest.NotificationsOperations<Cal
 }
 
 /** Checks what the schema does not express. @throws GatewayError INVALID_MESSAGE */
-function checkSettings({ timeZone, webhookUrl }: NotificationSettings): void {
+function checkSettings({ timeZone, webhookUrl }: NotificationSettings, isPermitted: (url: URL) => boolean): void {
   if (timeZone !== undefined && !isTimeZone(timeZone)) throw invalidField("/timeZone", "must be the name of an IANA time zone");
-  if (webhookUrl !== undefined && !URL.canParse(webhookUrl)) throw invalidField("/webhookUrl", "must be a URL");
+  if (webhookUrl === undefined) return;
+  if (!URL.canParse(webhookUrl)) throw invalidField("/webhookUrl", "must be a URL");
+  if (!isPermitted(new URL(webhookUrl))) throw invalidField("/webhookUrl", NOT_PERMITTED);
 }

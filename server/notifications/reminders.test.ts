@@ -88,6 +88,7 @@ test("a person's own webhook gets a text for chats, a test says when nobody acce
   onTestFinished(() => void server.close());
   const send = (method: string, path: string, body: object) =>
     gateway.request(method, `/api/v1/me/notifications${path}`, { token: ADA, body });
+  expect((await send("PUT", "", { webhookUrl: "http://127.0.0.2/" })).status).toBe(400);
   expect((await send("POST", "/test", { channel: "webhook" })).status).toBe(409);
   await send("PUT", "", { webhookUrl: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` });
   expect((await send("POST", "/test", { channel: "webhook" })).status).toBe(200);

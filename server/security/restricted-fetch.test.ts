@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type RequestListener } from "node:h
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { HostNotPermittedError, LONGEST_RESPONSE, REQUEST_MS, restrictedFetch } from "./restricted-fetch.ts";
+import { HostNotPermittedError, LONGEST_RESPONSE, REQUEST_MS, restrictedFetch, restrictedStreamingFetch } from "./restricted-fetch.ts";
 
 const PERMITTED = "127.0.0.1";
 const FORBIDDEN = "127.0.0.2";
@@ -56,6 +56,20 @@ test("addresses in a URL are checked, too, however they are written", async () =
   for (const host of [FORBIDDEN, "127.2", "0x7f000002", "2130706434", `[::ffff:${FORBIDDEN}]`]) {
     await expect(send(`http://${host}:${port}`), host).rejects.toThrow(HostNotPermittedError);
   }
+  expect(arrived).not.toHaveBeenCalled();
+});
+
+test("a stream arrives as it is written and ends with its signal, and each request is checked again", async () => {
+  const closed = Promise.withResolvers<void>();
+  const { port, arrived } = await serveBoth((_request, response) => void response.on("close", closed.resolve).write("first"));
+  const send = restrictedStreamingFetch([PERMITTED], nameServer([PERMITTED], [FORBIDDEN]));
+  const stop = new AbortController();
+  const reader = (await send(`http://tools.test:${port}`, { signal: stop.signal })).body?.getReader();
+  expect(new TextDecoder().decode((await reader?.read())?.value)).toBe("first");
+  stop.abort();
+  await expect(reader?.read()).rejects.toThrow();
+  await closed.promise;
+  await expect(send(`http://tools.test:${port}`)).rejects.toThrow(HostNotPermittedError);
   expect(arrived).not.toHaveBeenCalled();
 });
 

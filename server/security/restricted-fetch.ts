@@ -3,6 +3,7 @@ import { lookup } from "node:dns/promises";
 import http, { type ClientRequest, type IncomingMessage } from "node:http";
 import https from "node:https";
 import type { TcpSocketConnectOpts } from "node:net";
+import { Readable } from "node:stream";
 import ipaddr from "ipaddr.js";
 import { AddressRanges, canonicalAddress } from "../config/address-ranges.ts";
 
@@ -10,6 +11,11 @@ import { AddressRanges, canonicalAddress } from "../config/address-ranges.ts";
 export const REQUEST_MS = 5000;
 /** Maximum size of a response body in bytes. */
 export const LONGEST_RESPONSE = 1_048_576;
+/** Statuses of responses that have no body. */
+const WITHOUT_BODY = [204, 205, 304];
+
+/** Error message for a field with a URL outside of the networks that webhooks may reach. */
+export const NOT_PERMITTED = "must not be in a private network, unless the operator permits it by WEBHOOK_ALLOW";
 
 /** Limits of a request, by default `REQUEST_MS` and `LONGEST_RESPONSE`. */
 export interface RequestBounds {
@@ -20,6 +26,13 @@ export interface RequestBounds {
 /** The host of a URL is unknown, or has an address that must not be contacted. */
 export class HostNotPermittedError extends Error {
   override readonly name = "HostNotPermittedError";
+  /** Whether the host is known. The message leaves this open, so that it does not reveal the names of a private network. */
+  readonly isPrivate: boolean;
+
+  constructor(host: string, isPrivate: boolean) {
+    super(`${host} is unknown or in a private network.`);
+    this.isPrivate = isPrivate;
+  }
 }
 
 /** Looks up the addresses of a host; returns an address as it is. */
@@ -65,11 +78,43 @@ export function restrictedFetch(
   return async (input, init) => {
     const request = new Request(input, init);
     const signal = AbortSignal.any([request.signal, AbortSignal.timeout(timeoutMs)]);
-    signal.throwIfAborted();
-    const { promise: aborted, reject } = Promise.withResolvers<never>();
-    signal.addEventListener("abort", () => reject(signal.reason));
-    return Promise.race([send(open, request, signal).then((message) => toResponse(message, maxBytes)), aborted]);
+    return untilAborted(signal, async () => toResponse(await send(open, request, signal), maxBytes));
   };
+}
+
+/** Returns a `fetch` with the restrictions of `restrictedRequest` for responses that are streams. It limits neither time nor size. */
+export function restrictedStreamingFetch(
+  networks: readonly string[],
+  resolve?: Resolve,
+): (url: string | URL, init?: RequestInit) => Promise<Response> {
+  const open = restrictedRequest(networks, resolve);
+  return async (url, init) => {
+    // The signal of a `Request` stops following the caller's once the request is garbage-collected.
+    const signal = init?.signal ?? new AbortController().signal;
+    const message = await untilAborted(signal, () => send(open, new Request(url, { ...init, signal: null }), signal));
+    const status = message.statusCode ?? 0;
+    const hasBody = !WITHOUT_BODY.includes(status);
+    if (!hasBody) message.resume();
+    try {
+      return new Response(hasBody ? (Readable.toWeb(message) as ReadableStream) : null, { status, headers: headersOf(message) });
+    } catch (error) {
+      message.destroy();
+      throw error;
+    }
+  };
+}
+
+/** Runs work, but rejects as soon as a signal is aborted: a look-up cannot be cancelled. */
+async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+  signal.throwIfAborted();
+  const { promise: aborted, reject } = Promise.withResolvers<never>();
+  const abort = () => reject(signal.reason);
+  signal.addEventListener("abort", abort);
+  try {
+    return await Promise.race([work(), aborted]);
+  } finally {
+    signal.removeEventListener("abort", abort);
+  }
 }
 
 /**
@@ -85,7 +130,7 @@ export function permittedAddresses(
   return async (url) => {
     const addresses = await resolve(hostOf(url), { all: true }).catch(() => []);
     if (addresses.length === 0 || !addresses.every(({ address }) => isPermitted(canonicalAddress(address) ?? ""))) {
-      throw new HostNotPermittedError(`${url.host} is unknown or in a private network.`);
+      throw new HostNotPermittedError(url.host, addresses.length > 0);
     }
     return addresses;
   };
@@ -134,8 +179,9 @@ async function toResponse(message: IncomingMessage, maxBytes: number): Promise<R
     if (size > maxBytes) throw new Error(`The response exceeds the maximum size of ${maxBytes} bytes.`);
     chunks.push(chunk);
   }
-  const headers = Object.entries(message.headersDistinct).flatMap(([name, values = []]) =>
-    values.map((value): [string, string] => [name, value]),
-  );
-  return new Response(size === 0 ? null : Buffer.concat(chunks), { status: message.statusCode ?? 0, headers });
+  return new Response(size === 0 ? null : Buffer.concat(chunks), { status: message.statusCode ?? 0, headers: headersOf(message) });
+}
+
+function headersOf({ headersDistinct }: IncomingMessage): [string, string][] {
+  return Object.entries(headersDistinct).flatMap(([name, values = []]) => values.map((value): [string, string] => [name, value]));
 }

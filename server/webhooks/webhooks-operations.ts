@@ -10,6 +10,7 @@ import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { checkIfMatch, etagOf } from "../request/etag.ts";
 import { GatewayError, invalidField } from "../request/gateway-error.ts";
 import { paginate } from "../request/paging.ts";
+import { NOT_PERMITTED } from "../security/restricted-fetch.ts";
 import { eventEntry } from "../storage/journal-entry.ts";
 import type { Storage } from "../storage/storage.ts";
 import { afterSuccess, cancelAll, type Deliveries, sendNow, withoutJob } from "./deliveries.ts";
@@ -151,8 +152,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     if (types !== undefined) checkEntryTypes(types, "/types");
     if (url === undefined) return;
     if (!URL.canParse(url)) throw invalidField("/url", "must be a URL");
-    if (!this.#options.isPermitted(new URL(url)))
-      throw invalidField("/url", "must not be in a private network, unless the operator permits it by WEBHOOK_ALLOW");
+    if (!this.#options.isPermitted(new URL(url))) throw invalidField("/url", NOT_PERMITTED);
   }
 }
 

@@ -3,6 +3,7 @@ import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { killStrays, markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
+import type { NetworkProvisions } from "../runtime/network-provisions.ts";
 import type { AgentState } from "./agent-state.ts";
 import { McpTools } from "./mcp/mcp-tools.ts";
 import type { ToolSet } from "./tool-set.ts";
@@ -43,7 +44,8 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   const environment = markEnvironment({ ...minimalEnvironment(process.env), ...provisions.environment }, agentId);
   if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn, resultUnits })]));
   if (groups.includes("mcp") && mcpServers.length > 0) {
-    sources.push(new McpTools({ servers: mcpServers, root, environment, keepFile, warn, resultUnits }));
+    const { networks = [] }: NetworkProvisions = provisions;
+    sources.push(new McpTools({ servers: mcpServers, root, environment, networks, keepFile, warn, resultUnits }));
   }
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => killStrays(agentId) });

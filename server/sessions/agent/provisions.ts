@@ -1,4 +1,5 @@
-import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import { NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import type { NetworkProvisions } from "../../agents/runtime/network-provisions.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** The session whose agent starts. */
@@ -21,7 +22,7 @@ export interface StartingSession {
  *
  * @throws AgentError if the agent cannot start without it
  */
-export type ProvisionSource = (starting: StartingSession) => Promise<Partial<AgentProvisions>>;
+export type ProvisionSource = (starting: StartingSession) => Promise<Partial<NetworkProvisions>>;
 
 /** Collects what the parts of the product give to an agent when it starts. */
 export class Provisions {
@@ -33,15 +34,16 @@ export class Provisions {
   }
 
   /** @throws AgentError */
-  async collect(starting: StartingSession): Promise<AgentProvisions> {
-    const given: Partial<AgentProvisions>[] = [];
+  async collect(starting: StartingSession): Promise<NetworkProvisions> {
+    const given: Partial<NetworkProvisions>[] = [];
     for (const source of this.#sources) given.push(await source(starting));
-    return given.reduce<AgentProvisions>(
-      (all, { environment = {}, apiKey = null, secrets = [], instructions = "" }) => ({
+    return given.reduce<NetworkProvisions>(
+      (all, { environment = {}, apiKey = null, secrets = [], instructions = "", networks }) => ({
         environment: { ...all.environment, ...environment },
         apiKey: apiKey ?? all.apiKey,
         secrets: [...all.secrets, ...secrets],
         instructions: [all.instructions, instructions].filter((text) => text !== "").join("\n\n"),
+        networks: networks ?? all.networks,
       }),
       NO_PROVISIONS,
     );

@@ -7,6 +7,7 @@ import {
   StreamableHTTPClientTransport,
   type Transport,
 } from "@modelcontextprotocol/client";
+import { restrictedStreamingFetch } from "../../../security/restricted-fetch.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { ProcessTransport } from "./process-transport.ts";
 
@@ -22,6 +23,8 @@ export interface McpServerPlace {
   readonly root: string;
   /** Variables of servers that run as programs. */
   readonly environment: Environment;
+  /** Private addresses and ranges in which servers with a URL may be. */
+  readonly networks: readonly string[];
 }
 
 /** A connection to an MCP server. */
@@ -80,12 +83,13 @@ export class McpConnection {
   }
 }
 
-function transportTo(server: McpServer, { root, environment }: McpServerPlace): Transport {
+function transportTo(server: McpServer, { root, environment, networks }: McpServerPlace): Transport {
   if (!("type" in server)) {
     const { command, args, env } = server;
     return new ProcessTransport({ command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false });
   }
-  const options = { requestInit: { headers: valuesOf(server.headers) } };
+  // The transports follow redirects within the origin only, each by another call of `fetch`.
+  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch: restrictedStreamingFetch(networks) };
   const url = new URL(server.url);
   return server.type === "sse" ? new SSEClientTransport(url, options) : new StreamableHTTPClientTransport(url, options);
 }

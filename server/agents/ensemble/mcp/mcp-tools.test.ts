@@ -12,22 +12,23 @@ import { toolNames } from "./tool-names.ts";
 const PROGRAM = fileURLToPath(new URL("../testing/mcp-server.ts", import.meta.url));
 const program = (name = "local"): McpServer => ({ name, command: process.execPath, args: [PROGRAM], env: [] });
 
-async function listen(handle: (request: IncomingMessage, response: ServerResponse) => void): Promise<string> {
+async function listen(handle: (request: IncomingMessage, response: ServerResponse) => void, address = "127.0.0.1"): Promise<string> {
   const server = createServer(handle);
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  await new Promise<void>((resolve) => server.listen(0, address, resolve));
   onTestFinished(() => {
     server.closeAllConnections();
     server.close();
   });
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return `http://${address}:${(server.address() as AddressInfo).port}`;
 }
 
 const bearer = [{ name: "authorization", value: "Bearer of-the-user" }];
 
-/** A server that answers each request with JSON. */
+/** A server that redirects to its path, and answers each request with JSON. */
 async function httpServer(): Promise<McpServer> {
   const url = await listen(async (request, response) => {
     if (request.headers.authorization !== "Bearer of-the-user") return response.writeHead(403).end();
+    if (request.url === "/") return response.writeHead(307, { location: "/mcp/" }).end();
     if (request.method !== "POST") return response.writeHead(405).end();
     const answer = answerMcp((await json(request)) as McpMessage);
     return answer === undefined
@@ -76,6 +77,17 @@ test("tools of servers of each kind are listed and called", async () => {
     { type: "text", media: { mimeType: "image/png", data: picture.images[0]?.data } },
   ]);
   expect(await call("local_fail", {})).toMatchObject({ isError: true, text: "That went wrong." });
+});
+
+test("a server in a private network is not contacted, neither directly nor by a redirect", async () => {
+  let arrived = 0;
+  const forbidden = await listen((_request, response) => response.end(String(++arrived)), "127.0.0.2");
+  const redirecting = await listen((_request, response) => response.writeHead(307, { location: forbidden }).end());
+  const mcpServers = [forbidden, redirecting].flatMap((url) =>
+    (["http", "sse"] as const).map((type) => ({ type, name: type, url, headers: [] })),
+  );
+  const { tools, notes } = await testTools({ groups: ["mcp"], mcpServers });
+  expect([await tools.list(), notes.length, arrived]).toEqual([[], 4, 0]);
 });
 
 test("a call asks for permission as a command does, by tool", async () => {

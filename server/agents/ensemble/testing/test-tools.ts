@@ -33,8 +33,9 @@ export interface TestToolsOptions {
 /** Tools of a model agent with a real workspace, and a turn that records their events. */
 export async function testTools(options: TestToolsOptions = {}): Promise<TestTools> {
   const { mode, groups = ["files", "run", "mcp"], contextTokens = 128_000, host = null, mcpServers = [], environment = {} } = options;
+  const provisions = { ...NO_PROVISIONS, environment, networks: ["127.0.0.1"] };
   const { context, notes } = await testContext({
-    provisions: { ...NO_PROVISIONS, environment },
+    provisions,
     mcpServers,
     host: () => host,
     ...(options.memory === undefined ? {} : { memory: options.memory }),
