@@ -30,8 +30,8 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
   const ofValues: string[] = [];
   const values = VARIABLES.map((name) => plain(env, name, ofValues));
   const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
-  if (!env["DATABASE_URL"]) return null;
   const passwordFile = plain(env, "DATABASE_PASSWORD_FILE", ofValues);
+  if (!env["DATABASE_URL"]) return null;
   problems.push(...ofValues);
   const mistake = mistakeIn(DATABASE_URL);
   if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
