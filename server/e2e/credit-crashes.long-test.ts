@@ -28,6 +28,8 @@ test("kills at any moment leave no reservation, and charge each turn that was co
   };
   await call("POST", "billing/grants", { amount: String(GRANTED) });
   const sessions: string[] = [];
+  const spending = async () => (await call<{ items: Entry[] }>("GET", "billing/ledger?kind=spending&limit=1")).items;
+  // On a busy machine no turn completes within these delays, so the last kill waits for a charge.
   for (const delay of [0, 15, 40, 90, 200]) {
     const created = await Promise.all(
       Array.from({ length: TURNS }, () => call<{ id: string }>("POST", "sessions", { agentType: "priced" })),
@@ -36,6 +38,7 @@ test("kills at any moment leave no reservation, and charge each turn that was co
     // The gateway is killed before it has answered all of them.
     const turns = created.map(({ id }) => call("POST", `sessions/${id}/turns`, { text: "one two three four" }).catch(() => undefined));
     await Promise.race([Promise.all(turns), setTimeout(delay)]);
+    if (delay === 200) await expect.poll(spending, { timeout: 60_000 }).toHaveLength(1);
     await gateway.kill();
     await Promise.all(turns);
     await gateway.restart();
