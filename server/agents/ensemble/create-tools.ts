@@ -3,7 +3,6 @@ import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { killStrays, markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
-import type { NetworkProvisions } from "../runtime/network-provisions.ts";
 import type { AgentState } from "./agent-state.ts";
 import { McpTools } from "./mcp/mcp-tools.ts";
 import type { ToolSet } from "./tool-set.ts";
@@ -44,7 +43,7 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   const environment = markEnvironment({ ...minimalEnvironment(process.env), ...provisions.environment }, agentId);
   if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn, resultUnits })]));
   if (groups.includes("mcp") && mcpServers.length > 0) {
-    const { networks = [] }: NetworkProvisions = provisions;
+    const { networks = [] } = provisions;
     sources.push(new McpTools({ servers: mcpServers, root, environment, networks, keepFile, warn, resultUnits }));
   }
   // Processes can leave the group in which they were started.

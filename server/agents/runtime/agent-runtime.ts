@@ -116,6 +116,8 @@ export interface AgentProvisions {
   readonly secrets: readonly string[];
   /** Instructions for the agent, which users do not see. Empty if there are none. */
   readonly instructions: string;
+  /** Private addresses and ranges in which the session's MCP servers may be. None by default. */
+  readonly networks?: readonly string[] | undefined;
 }
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };

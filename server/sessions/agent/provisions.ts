@@ -1,5 +1,4 @@
-import { NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
-import type { NetworkProvisions } from "../../agents/runtime/network-provisions.ts";
+import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** The session whose agent starts. */
@@ -22,7 +21,7 @@ export interface StartingSession {
  *
  * @throws AgentError if the agent cannot start without it
  */
-export type ProvisionSource = (starting: StartingSession) => Promise<Partial<NetworkProvisions>>;
+export type ProvisionSource = (starting: StartingSession) => Promise<Partial<AgentProvisions>>;
 
 /** Collects what the parts of the product give to an agent when it starts. */
 export class Provisions {
@@ -34,10 +33,10 @@ export class Provisions {
   }
 
   /** @throws AgentError */
-  async collect(starting: StartingSession): Promise<NetworkProvisions> {
-    const given: Partial<NetworkProvisions>[] = [];
+  async collect(starting: StartingSession): Promise<AgentProvisions> {
+    const given: Partial<AgentProvisions>[] = [];
     for (const source of this.#sources) given.push(await source(starting));
-    return given.reduce<NetworkProvisions>(
+    return given.reduce<AgentProvisions>(
       (all, { environment = {}, apiKey = null, secrets = [], instructions = "", networks }) => ({
         environment: { ...all.environment, ...environment },
         apiKey: apiKey ?? all.apiKey,
