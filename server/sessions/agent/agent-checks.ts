@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { bulkhead } from "cockatiel";
 import type { AgentCheck } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
@@ -8,6 +8,7 @@ import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
 import type { Membership } from "../../request/membership.ts";
 import { SecretValues } from "../../security/secret-values.ts";
 import type { Layout } from "../../storage/layout.ts";
+import { removeTree } from "../../storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { failureOf } from "./agent-failure.ts";
 import type { Provisions } from "./provisions.ts";
@@ -66,7 +67,7 @@ export class AgentChecks {
       return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...duration() };
     } finally {
       // Provisions can have written to the folder of the session, too.
-      await rm(layout.session(session.id), { recursive: true, force: true });
+      await removeTree(layout.session(session.id));
     }
   }
 }
