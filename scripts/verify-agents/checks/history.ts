@@ -12,8 +12,6 @@ export const HISTORY_CHECKS: Checks = {
   },
 
   async "a restarted agent is charged one turn"(session, rig) {
-    // Side requests make the first turn more expensive.
-    await session.run();
     await session.run();
     const before = chargeOf((await session.run()).end.usage);
     await rig.restart("SIGTERM");

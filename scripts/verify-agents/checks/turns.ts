@@ -45,7 +45,7 @@ export const TURN_CHECKS: Checks = {
 
   async "counts the tokens of every request"(session) {
     const { end } = await session.run([{ run: "true" }, { run: "pwd" }, { say: "Done." }]);
-    assert(end.usage.inputTokens >= 3 * USAGE.input, `The turn counts ${end.usage.inputTokens} of ${3 * USAGE.input} input tokens.`);
+    assert(end.usage.inputTokens === 3 * USAGE.input, `The turn counts ${end.usage.inputTokens} of ${3 * USAGE.input} input tokens.`);
   },
 
   async "passes an image on"(session) {

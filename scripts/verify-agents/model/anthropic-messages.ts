@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, USAGE } from "./model-api.ts";
+import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Usage } from "./model-api.ts";
 
 const Block = z
   .object({
@@ -27,13 +27,6 @@ const Request = z.object({
     .min(1),
 });
 
-const COUNTS = {
-  input_tokens: USAGE.input - USAGE.cached - USAGE.written,
-  cache_read_input_tokens: USAGE.cached,
-  cache_creation_input_tokens: USAGE.written,
-  output_tokens: USAGE.output,
-};
-
 /** Anthropic's Messages API, which Claude Code uses. */
 export const anthropicMessages: ModelApi = {
   path: /^\/v1\/messages$/,
@@ -50,7 +43,8 @@ export const anthropicMessages: ModelApi = {
     return { model, tools, userTexts, isStream: stream, wantsJson: false };
   },
 
-  write({ id, model, thought, text, call }) {
+  write({ id, model, thought, text, call, usage }) {
+    const counts = encodeUsage(usage);
     const events: StreamEvent[] = [];
     const content: object[] = [];
     const emit = (type: string, data: object = {}) => events.push({ name: type, data: { type, ...data } });
@@ -63,7 +57,7 @@ export const anthropicMessages: ModelApi = {
     const message = { id: `msg_${id}`, type: "message", role: "assistant", model };
     const end = { stop_reason: call === undefined ? "end_turn" : "tool_use", stop_sequence: null };
 
-    emit("message_start", { message: { ...message, content: [], stop_reason: null, usage: { ...COUNTS, output_tokens: 1 } } });
+    emit("message_start", { message: { ...message, content: [], stop_reason: null, usage: { ...counts, output_tokens: 1 } } });
     if (thought !== undefined) {
       addBlock(
         { type: "thinking", thinking: thought, signature: SIGNATURE },
@@ -77,8 +71,17 @@ export const anthropicMessages: ModelApi = {
       const block = { type: "tool_use", id: `toolu_${id}`, name: call.name, input: call.input };
       addBlock(block, { input: {} }, { type: "input_json_delta", partial_json: JSON.stringify(call.input) });
     }
-    emit("message_delta", { delta: end, usage: COUNTS });
+    emit("message_delta", { delta: end, usage: counts });
     emit("message_stop");
-    return { events, whole: { ...message, ...end, content, usage: COUNTS } };
+    return { events, whole: { ...message, ...end, content, usage: counts } };
   },
 };
+
+function encodeUsage(usage: Usage): object {
+  return {
+    input_tokens: usage.input - usage.cached - usage.written,
+    cache_read_input_tokens: usage.cached,
+    cache_creation_input_tokens: usage.written,
+    output_tokens: usage.output,
+  };
+}

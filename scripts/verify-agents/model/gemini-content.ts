@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, SIGNATURE, USAGE } from "./model-api.ts";
+import { type ModelApi, requireResults, SIGNATURE, type Usage } from "./model-api.ts";
 
 const PATH = /^\/v1beta\/models\/([^:]+):(streamGenerateContent|generateContent)$/;
 
@@ -11,13 +11,6 @@ const Request = z.object({
   tools: z.array(z.object({ functionDeclarations: z.array(Named).default([]) })).default([]),
   generationConfig: z.object({ responseMimeType: z.string().optional() }).optional(),
 });
-
-const COUNTS = {
-  promptTokenCount: USAGE.input,
-  cachedContentTokenCount: USAGE.cached,
-  candidatesTokenCount: USAGE.output,
-  totalTokenCount: USAGE.input + USAGE.output,
-};
 
 /** The `generateContent` methods of the Gemini API, which Gemini CLI uses. */
 export const geminiContent: ModelApi = {
@@ -41,7 +34,8 @@ export const geminiContent: ModelApi = {
     };
   },
 
-  write({ model, thought, text, call }) {
+  write({ model, thought, text, call, usage }) {
+    const counts = encodeUsage(usage);
     const parts: object[] = [];
     if (thought !== undefined) parts.push({ text: `**Thinking** ${thought}`, thought: true });
     if (text !== undefined) parts.push({ text });
@@ -49,8 +43,17 @@ export const geminiContent: ModelApi = {
     const chunk = (chunkParts: object[], isLast: boolean) => ({
       candidates: [{ index: 0, content: { role: "model", parts: chunkParts }, finishReason: isLast ? "STOP" : undefined }],
       modelVersion: model,
-      usageMetadata: isLast ? COUNTS : undefined,
+      usageMetadata: isLast ? counts : undefined,
     });
     return { events: parts.map((part, index) => ({ data: chunk([part], index === parts.length - 1) })), whole: chunk(parts, true) };
   },
 };
+
+function encodeUsage(usage: Usage): object {
+  return {
+    promptTokenCount: usage.input,
+    cachedContentTokenCount: usage.cached,
+    candidatesTokenCount: usage.output,
+    totalTokenCount: usage.input + usage.output,
+  };
+}

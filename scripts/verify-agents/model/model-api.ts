@@ -1,7 +1,10 @@
 import type { IncomingHttpHeaders } from "node:http";
 
-/** Token counts that every answer reports, so that sums can be checked. `input` includes `cached` and `written`. */
-export const USAGE = { input: 1000, cached: 600, written: 100, output: 50 } as const;
+/** Token counts of an answer. `input` includes `cached` and `written`. */
+export type Usage = Readonly<Record<"input" | "cached" | "written" | "output", number>>;
+
+/** Usage of every step of a script, so that sums can be checked. */
+export const USAGE: Usage = { input: 1000, cached: 600, written: 100, output: 50 };
 
 /** The only key that the scripted model accepts. */
 export const API_KEY = "made-up-key";
@@ -36,6 +39,7 @@ export interface Answer {
   /** Unique among the answers of a model; part of the IDs of messages and calls. */
   readonly id: number;
   readonly model: string;
+  readonly usage: Usage;
   readonly thought?: string | undefined;
   readonly text?: string | undefined;
   readonly call?: ToolCall | undefined;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, USAGE } from "./model-api.ts";
+import { type ModelApi, requireResults, type Usage } from "./model-api.ts";
 import { bearerToken, Texts } from "./openai-content.ts";
 
 const Message = z.object({
@@ -19,13 +19,6 @@ const Request = z.object({
   messages: z.array(Message).min(1),
 });
 
-const COUNTS = {
-  prompt_tokens: USAGE.input,
-  prompt_tokens_details: { cached_tokens: USAGE.cached },
-  completion_tokens: USAGE.output,
-  total_tokens: USAGE.input + USAGE.output,
-};
-
 /** OpenAI's chat completions, which OpenCode uses. */
 export const openAiChat: ModelApi = {
   path: /^\/v1\/chat\/completions$/,
@@ -41,7 +34,8 @@ export const openAiChat: ModelApi = {
     return { model, tools: tools.map((tool) => tool.function), userTexts, isStream: stream, wantsJson: false };
   },
 
-  write({ id, model, thought, text, call }) {
+  write({ id, model, thought, text, call, usage }) {
+    const counts = encodeUsage(usage);
     const head = { id: `chatcmpl-${id}`, created: 1, model };
     const tool_calls = call && [
       { index: 0, id: `call_${id}`, type: "function", function: { name: call.name, arguments: JSON.stringify(call.input) } },
@@ -51,12 +45,21 @@ export const openAiChat: ModelApi = {
     const chunks = [
       ...deltas.filter(Boolean).map((delta) => ({ choices: [{ index: 0, delta, finish_reason: null }] })),
       { choices: [{ index: 0, delta: {}, finish_reason }] },
-      { choices: [], usage: COUNTS },
+      { choices: [], usage: counts },
     ];
     const message = { role: "assistant", content: text ?? null, reasoning_content: thought, tool_calls };
     return {
       events: [...chunks.map((chunk) => ({ data: { ...head, object: "chat.completion.chunk", ...chunk } })), { data: "[DONE]" }],
-      whole: { ...head, object: "chat.completion", choices: [{ index: 0, message, finish_reason }], usage: COUNTS },
+      whole: { ...head, object: "chat.completion", choices: [{ index: 0, message, finish_reason }], usage: counts },
     };
   },
 };
+
+function encodeUsage(usage: Usage): object {
+  return {
+    prompt_tokens: usage.input,
+    prompt_tokens_details: { cached_tokens: usage.cached },
+    completion_tokens: usage.output,
+    total_tokens: usage.input + usage.output,
+  };
+}

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Tool, USAGE } from "./model-api.ts";
+import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Tool, type Usage } from "./model-api.ts";
 import { bearerToken, Texts } from "./openai-content.ts";
 
 const SingleTool = z.object({ type: z.string(), name: z.string().optional() });
@@ -24,14 +24,6 @@ const Request = z.object({
   input: z.preprocess((input) => (typeof input === "string" ? [{ role: "user", content: input }] : input), z.array(Item).min(1)),
 });
 
-const COUNTS = {
-  input_tokens: USAGE.input,
-  input_tokens_details: { cached_tokens: USAGE.cached },
-  output_tokens: USAGE.output,
-  output_tokens_details: { reasoning_tokens: 0 },
-  total_tokens: USAGE.input + USAGE.output,
-};
-
 /** OpenAI's Responses API, which Codex uses. */
 export const openAiResponses: ModelApi = {
   path: /^\/v1\/responses$/,
@@ -50,7 +42,8 @@ export const openAiResponses: ModelApi = {
     };
   },
 
-  write({ id, model, thought, text, call }) {
+  write({ id, model, thought, text, call, usage }) {
+    const counts = encodeUsage(usage);
     const events: StreamEvent[] = [];
     const output: object[] = [];
     const emit = (type: string, data: object) => events.push({ name: `response.${type}`, data: { type: `response.${type}`, ...data } });
@@ -85,7 +78,7 @@ export const openAiResponses: ModelApi = {
         addItem({ ...item, type: "function_call", arguments: delta }, { arguments: "" }, { "function_call_arguments.delta": { delta } });
       }
     }
-    const whole = { ...response, status: "completed", output, usage: COUNTS };
+    const whole = { ...response, status: "completed", output, usage: counts };
     emit("completed", { response: whole });
     return { events, whole };
   },
@@ -96,4 +89,14 @@ function flatten(tools: z.infer<typeof Tools>): Tool[] {
   return tools.flatMap<Tool>(
     (tool) => tool.tools?.map(({ name, type }) => ({ name: name ?? type, namespace: tool.name })) ?? { name: tool.name ?? tool.type },
   );
+}
+
+function encodeUsage(usage: Usage): object {
+  return {
+    input_tokens: usage.input,
+    input_tokens_details: { cached_tokens: usage.cached },
+    output_tokens: usage.output,
+    output_tokens_details: { reasoning_tokens: 0 },
+    total_tokens: usage.input + usage.output,
+  };
 }

@@ -5,7 +5,7 @@ import { text } from "node:stream/consumers";
 import { z } from "zod";
 import { anthropicMessages } from "./anthropic-messages.ts";
 import { geminiContent } from "./gemini-content.ts";
-import { type Answer, API_KEY, type Prompt, type StreamEvent } from "./model-api.ts";
+import { type Answer, API_KEY, type Prompt, type StreamEvent, USAGE, type Usage } from "./model-api.ts";
 import { openAiChat } from "./openai-chat.ts";
 import { openAiResponses } from "./openai-responses.ts";
 import { type Action, toolCallFor } from "./tool-calls.ts";
@@ -15,6 +15,9 @@ const MARKER = /\[script-(\d+)\]/g;
 
 /** Answer to side requests for JSON: Gemini CLI asks which model to use and who speaks next. */
 const SIDE_JSON = { reasoning: "-", model_choice: "flash", complexity_reasoning: "-", complexity_score: 10, next_speaker: "user" };
+
+/** Side requests are free. Agents send them in the background, so their cost would be added to any of the next turns. */
+const SIDE_USAGE: Usage = { input: 0, cached: 0, written: 0, output: 0 };
 
 /** The model's answer to one request. */
 export type Step = Action | { readonly say: string; readonly think?: string };
@@ -74,9 +77,9 @@ export class ScriptedModel {
     else sendJson(response, 200, whole);
   }
 
-  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Pick<Answer, "thought" | "text" | "call"> {
-    if (wantsJson) return { text: JSON.stringify(SIDE_JSON) };
-    if (tools.length === 0) return { text: "A short text" };
+  #nextAnswer({ model, tools, userTexts, wantsJson }: Prompt, body: string): Omit<Answer, "id" | "model"> {
+    if (wantsJson) return { usage: SIDE_USAGE, text: JSON.stringify(SIDE_JSON) };
+    if (tools.length === 0) return { usage: SIDE_USAGE, text: "A short text" };
     this.requests.push({ model, body });
     const latest = Math.max(
       ...userTexts
@@ -85,7 +88,7 @@ export class ScriptedModel {
         .map(([, number]) => Number(number)),
     );
     const step = this.#scripts[latest]?.shift() ?? { say: "Done." };
-    return "say" in step ? { thought: step.think, text: step.say } : { call: toolCallFor(step, tools) };
+    return "say" in step ? { usage: USAGE, thought: step.think, text: step.say } : { usage: USAGE, call: toolCallFor(step, tools) };
   }
 }
 
