@@ -4,6 +4,7 @@ import type {
   PlanEntry,
   QuestionRequested,
   SessionItem,
+  SessionRewound,
   ToolContent,
   TurnUsage,
 } from "../typescript/src/index.ts";
@@ -47,6 +48,8 @@ export function formatEvent(event: SessionItem, turn: TurnView | null, style: St
     }
     case "files_skipped":
       return style("yellow", `  ${event.count} changed files have no new version (${oneLine(event.reason, TITLE_LENGTH)})`);
+    case "session_rewound":
+      return [style("yellow", `Turns were taken back by ${harmless(event.userId)}.`), ...leftFiles(event, style)].join("\n");
     case "permission_requested":
     case "question_requested": {
       const question = event.type === "permission_requested" ? event.title : event.question;
@@ -103,6 +106,17 @@ function unfinished(turn: TurnView | null, style: Style): string[] {
       ? [`${style("red", "✗")} ${oneLine(titleOf(item), TITLE_LENGTH)}: interrupted`]
       : [],
   );
+}
+
+/** Returns the lines about the files that a rewind has left alone. */
+function leftFiles({ filesLeft = 0, pathsLeft = [] }: SessionRewound, style: Style): string[] {
+  if (filesLeft === 0) return [];
+  const unnamed = filesLeft - pathsLeft.length;
+  return [
+    style("yellow", "Files that were left unchanged, because their earlier content is unknown or not stored:"),
+    ...pathsLeft.map((path) => `  ${oneLine(path, TITLE_LENGTH)}`),
+    ...(unnamed > 0 ? [style("dim", `  … ${unnamed} not named`)] : []),
+  ];
 }
 
 /** Returns the title of a tool call or request. */

@@ -151,6 +151,12 @@ test.each<[string, Fields[], string]>([
     [{ type: "files_skipped", count: 12, reason: "storage" }],
     "  12 changed files have no new version (storage)\n",
   ],
+  ["a rewind", [{ type: "session_rewound", afterSeq: 0, userId: "ann" }], "Turns were taken back by ann.\n"],
+  [
+    "a rewind with the files that it has left",
+    [{ type: "session_rewound", afterSeq: 0, userId: "ann", filesLeft: 3, pathsLeft: ["a.bin"] }],
+    "Turns were taken back by ann.\nFiles that were left unchanged, because their earlier content is unknown or not stored:\n  a.bin\n  … 2 not named\n",
+  ],
   [
     "a permission with the change that it is for, before its answers",
     [
@@ -310,6 +316,7 @@ test("an agent cannot command the terminal, wherever it tries", () => {
     { type: "plan.updated", entries: [{ content: evil, priority: "low", status: "pending" }] },
     { type: "file_changed", path: evil, iteration: 1, size: 1, hash: "", change: "created" },
     { type: "files_skipped", count: 1, reason: evil },
+    { type: "session_rewound", afterSeq: 0, userId: evil, filesLeft: 1, pathsLeft: [evil] },
     { type: "permission_requested", requestId: evil, title: evil, options: [{ optionId: evil, name: evil, kind: "allow_once" }] },
     { type: "question_requested", requestId: evil, question: evil, options: [{ optionId: evil, name: evil, description: evil }] },
     { type: "question_answered", requestId: evil, dismissed: false, answers: { [evil]: evil }, userId: evil },
