@@ -164,7 +164,7 @@ export class FileVersions {
   }
 
   /**
-   * Restores stored versions of files.
+   * Restores stored versions of files. Content that they replace gets a version if it has none.
    *
    * @param commit records the restore. `left` has the paths whose version is not stored. If it throws, nothing is changed.
    */
@@ -180,8 +180,12 @@ export class FileVersions {
       const restored: RestoredFile[] = [];
       for (const target of staged.targets) {
         const last = known.get(target.path);
-        const file = restoredVersion(target, last);
-        if (file !== null) restored.push({ ...file, ...(await this.#reportBaseline(last)) });
+        const baseline = await this.#keepUnrecorded(target, last);
+        const file = restoredVersion(
+          target,
+          baseline ? { ...baseline, iteration: nextUnreported(last), deleted: false, stamp: null } : last,
+        );
+        if (file !== null) restored.push({ ...file, ...(baseline ? { baseline } : await this.#reportBaseline(last)) });
       }
       const stagedTargets = new Set(staged.targets);
       const left = targets.flatMap((target) => (stagedTargets.has(target) ? [] : [target.path]));
@@ -293,6 +297,14 @@ export class FileVersions {
     const reported = await this.#reportBaseline(file);
     this.#known?.set(path, { iteration, size, hash, deleted: true, stamp: null });
     return { path, iteration, size: 0, hash, change: "deleted", ...reported };
+  }
+
+  /** Stores the content that a restore would destroy, such as an edit by hand after the last turn. Returns null if there is none. */
+  async #keepUnrecorded({ path, hash }: RestoreTarget, last: KnownFile | undefined): Promise<FileChange["baseline"] | null> {
+    const file = await openInside(this.#workspace, path, { follows: "none" }).catch(nullIfOutside);
+    if (file === null) return null;
+    const kept = await this.#blobs.keep(file, last?.deleted ? undefined : last?.hash);
+    return kept.hash === hash || isNewest(last, kept.hash) ? null : kept;
   }
 
   /** Stores the version of a file that no event has reported, and returns it for the event of the file's next change. */

@@ -83,6 +83,20 @@ test("a rewind neither deletes nor writes through links, and keeps a file that h
   expect(await filesOf(work)).toMatchObject({ a: "a", b: "b", link: "file", "old/x": "old", "real/x": "real" });
 });
 
+test("edits after the last turn get a version before a rewind replaces or deletes them", async () => {
+  const work = await Work.begin();
+  const { client, sessionId } = work;
+  await run(work, "echo one > changed; echo one > deleted");
+  const turn = await run(work, "echo two > changed; echo two > created; rm deleted");
+  const iterations = { changed: 3, created: 2, deleted: 2 };
+  for (const path of Object.keys(iterations)) await work.write(path, "by hand");
+  expect(await rewind(work, turn)).toEqual([]);
+  expect(await filesOf(work)).toEqual({ changed: "one", deleted: "one" });
+  for (const [path, iteration] of Object.entries(iterations))
+    await client.request({ type: "restore_file", sessionId, path, iteration }, "ack");
+  expect(await filesOf(work)).toEqual({ changed: "by hand", created: "by hand", deleted: "by hand" });
+});
+
 test("a file is reported as left if a file that stays is in its way", async () => {
   const work = await Work.begin();
   await run(work, `${IGNORED}; echo file > x; echo file > y`);
