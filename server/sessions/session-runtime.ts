@@ -49,7 +49,7 @@ export interface SessionRuntimeOptions {
   /** Called when a turn starts. Returns a callback for its end, which is called with `ok`, `stopped` or an error code. */
   onTurn: (turnId: string) => (outcome: string) => void;
   driver: Pick<AgentDriverOptions, "agent" | "prepareWorkspace" | "pathOf" | "warn"> & {
-    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "restore">;
+    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "restore" | "unrecordedPaths">;
   };
   /** Access to the agent hosts; null for agents that end with the gateway. */
   hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation"> | null;
@@ -303,6 +303,11 @@ export class SessionRuntime {
   /** Restores files of the workspace. See `FileVersions`. */
   restoreFiles(...restore: Parameters<FileVersions["restore"]>): Promise<void> {
     return this.#options.driver.files.restore(...restore);
+  }
+
+  /** Returns the files of the workspace that differ from their newest version. */
+  unrecordedFiles(): Promise<string[]> {
+    return this.#options.driver.files.unrecordedPaths();
   }
 
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */

@@ -10,7 +10,7 @@ import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restore
 import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
-import { VersionBlobs } from "./version-blobs.ts";
+import { hashOf, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
 import { normalizePath, nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "./workspace-path.ts";
 
@@ -160,6 +160,21 @@ export class FileVersions {
       if (!found?.facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(found.path))) return null;
       const outcome = await this.#capture(found.path, presentFile(found.facts), await this.#earlierState());
       return outcome === "unreadable" ? null : outcome;
+    });
+  }
+
+  /** Returns the paths of the files that were created, changed or deleted since their newest version. Records nothing. */
+  unrecordedPaths(): Promise<string[]> {
+    return this.#serialize(async () => {
+      const known = await this.#knownFiles();
+      const listing = await this.#list();
+      const paths: string[] = [];
+      for (const [path] of changedFiles(listing, known)) {
+        const file = await openInside(this.#workspace, path).catch(nullIfOutside);
+        if (file !== null && !isNewest(known.get(path), await hashOf(file))) paths.push(path);
+      }
+      for (const [path, file] of known) if (!file.deleted && (await this.#isDeleted(path, listing))) paths.push(path);
+      return paths;
     });
   }
 

@@ -16,6 +16,13 @@ export interface Content {
   hash: string;
 }
 
+/** Returns the hash of the content of an open file, and closes it. */
+export async function hashOf(file: FileHandle): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of file.createReadStream()) hash.update(chunk);
+  return hash.digest("hex");
+}
+
 /** Stores the file versions of a session by the hash of their content. */
 export class VersionBlobs {
   readonly #layout: Layout;

@@ -12,7 +12,7 @@ import type { Query } from "../history/history.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import { planRewind } from "./rewind-plan.ts";
-import { countUnversionedChanges, startOfTurn, type TurnStart } from "./rewind-queries.ts";
+import { countUnversionedChanges, startOfTurn, type TurnStart, wasLastTurnInterrupted } from "./rewind-queries.ts";
 
 export interface RestoreServiceOptions {
   storage: Storage;
@@ -44,6 +44,10 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const { query, start } = await this.#startOf(turnId, session);
         const afterSeq = start.seq - 1;
         const plan = await planRewind(this.#options.storage.layout, session.record.id, query, start);
+        if (await wasLastTurnInterrupted(query, afterSeq)) {
+          const restored = new Set(plan.targets.map(({ path }) => path));
+          for (const path of await session.unrecordedFiles()) if (!restored.has(path)) plan.left.add(path);
+        }
         const unversioned = await countUnversionedChanges(query);
         const { userId } = membership;
         const options = { afterSeq: session.log.lastSeq, forgetsAgent: true };

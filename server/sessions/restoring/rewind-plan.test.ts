@@ -1,12 +1,15 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { lstat, readdir, readFile, stat, truncate, utimes } from "node:fs/promises";
+import { lstat, mkdir, readdir, readFile, stat, truncate, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileChanged, TurnComplete } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../storage/layout.ts";
+import { GatewayProcess } from "../../testing/gateway-process.ts";
+import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { TestClient } from "../../testing/test-client.ts";
 import { fileSystemTime } from "../../workspace/earlier-state.ts";
 import { Work } from "../../workspace/testing/work.ts";
 
@@ -23,7 +26,10 @@ async function run(work: Work, command: string): Promise<{ turnId: string; chang
 }
 
 /** Rewinds to the start of a turn. Returns the paths that were left alone. */
-async function rewind({ client, sessionId }: Work, { turnId }: { turnId: string }): Promise<readonly string[]> {
+async function rewind(
+  { client, sessionId }: Pick<Work, "client" | "sessionId">,
+  { turnId }: { turnId: string },
+): Promise<readonly string[]> {
   await client.request({ type: "rewind_session", sessionId, turnId }, "ack");
   const { filesLeft = 0, pathsLeft = [] } = await client.next("session_rewound");
   expect(filesLeft).toBe(pathsLeft.length);
@@ -95,6 +101,26 @@ test("edits after the last turn get a version before a rewind replaces or delete
   for (const [path, iteration] of Object.entries(iterations))
     await client.request({ type: "restore_file", sessionId, path, iteration }, "ack");
   expect(await filesOf(work)).toEqual({ changed: "by hand", created: "by hand", deleted: "by hand" });
+});
+
+test("what a turn has changed before a crash, without a version, is reported as left", async () => {
+  const dataDir = await temporaryFolder();
+  const gateway = await GatewayProcess.start({ dataDir, env: { LOG_LEVEL: "error" } });
+  const before = await TestClient.connect(gateway.url);
+  const sessionId = await before.createSession("coding-agent");
+  await before.join(sessionId);
+  const cwd = new Layout(dataDir).workspace(sessionId);
+  await mkdir(cwd, { recursive: true });
+  execFileSync("sh", ["-ec", "echo one | tee changed deleted same"], { cwd });
+  const { turnId = "" } = await before.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  await before.next("permission_requested");
+  execFileSync("sh", ["-ec", "echo two | tee changed created; rm deleted"], { cwd });
+  await gateway.kill();
+  await gateway.restart();
+  const client = await TestClient.connect(gateway.url);
+  await client.join(sessionId);
+  expect(await rewind({ client, sessionId }, { turnId })).toEqual(["changed", "created", "deleted"]);
+  expect((await readdir(cwd)).sort()).toEqual(["changed", "created", "same"]);
 });
 
 test("a file is reported as left if a file that stays is in its way", async () => {

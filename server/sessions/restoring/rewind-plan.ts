@@ -1,10 +1,10 @@
-import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../storage/layout.ts";
 import { IgnoredFolders, readRules } from "../../workspace/ignored-folders.ts";
 import { presentFile } from "../../workspace/present-files.ts";
 import type { RestoreTarget } from "../../workspace/staged-restore.ts";
+import { hashOf } from "../../workspace/version-blobs.ts";
 import { listFolder, statWorkspaceEntry } from "../../workspace/workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../../workspace/workspace-path.ts";
 import type { Query } from "../history/history.ts";
@@ -106,10 +106,7 @@ async function findUnchanged(workspace: string, candidates: readonly Change[]): 
   for (const candidate of candidates) {
     const { path, newest } = candidate;
     const file = await openInside(workspace, path, { follows: "none" }).catch(nullIfOutside);
-    if (file === null) continue;
-    const actual = createHash("sha256");
-    for await (const chunk of file.createReadStream()) actual.update(chunk);
-    if (actual.digest("hex") === newest) return candidate;
+    if (file !== null && (await hashOf(file)) === newest) return candidate;
   }
   return null;
 }

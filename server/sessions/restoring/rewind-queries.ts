@@ -54,6 +54,10 @@ const SKIPPED = `
   SELECT seq, json ->> '$.reason' AS reason, json ->> '$.count' AS count FROM events
   WHERE seq > coalesce((SELECT seq FROM earlier), 0) AND type = 'files_skipped'`;
 
+const LAST_END = `
+  SELECT json ->> '$.code' AS code FROM events
+  WHERE seq > ? AND type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.withdrawn' IS NULL ORDER BY seq DESC LIMIT 1`;
+
 /** Returns the start of a turn of the conversation; null if there is no such turn. */
 export async function startOfTurn(query: Query, turnId: string): Promise<TurnStart | null> {
   const [row] = await query<TurnStart>(START, [turnId]);
@@ -75,4 +79,10 @@ export async function hadSkippedFiles(query: Query, seq: number): Promise<boolea
 export async function countUnversionedChanges(query: Query): Promise<number> {
   const rows = await query<{ reason: string; count: number }>(SKIPPED, [Number.MAX_SAFE_INTEGER]);
   return rows.reduce((sum, { reason, count }) => (reason === "files" ? sum : sum + count), 0);
+}
+
+/** Whether a crash has ended the last turn after an event, so that the versions of its files were not stored. */
+export async function wasLastTurnInterrupted(query: Query, seq: number): Promise<boolean> {
+  const [row] = await query<{ code: string | null }>(LAST_END, [seq]);
+  return row?.code === "GATEWAY_RESTARTED";
 }
