@@ -1,17 +1,30 @@
-import { mkdirSync } from "node:fs";
+import { mkdirSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import { StorageError } from "../../log/storage-error.ts";
+import { StorageError, toStorageError } from "../../log/storage-error.ts";
 
 /**
- * Locks the data folder for this process. SQLite's file lock is released when the process exits, even after a crash.
+ * Locks the data folder for this process. SQLite's file lock is released when the process exits, even after a crash. The lock file has
+ * no data, so a damaged one is emptied.
  *
  * @returns a function that releases the lock
  * @throws StorageError if another process holds the lock
  */
 export function lockFolder(root: string): () => void {
   mkdirSync(root, { recursive: true });
-  const database = new Database(join(root, "gateway.lock"), { timeout: 0 });
+  const file = join(root, "gateway.lock");
+  try {
+    return lockFile(file);
+  } catch (error) {
+    if (toStorageError(error).failure !== "corrupt") throw error;
+    // Nobody holds the lock: SQLite checks that before it reads. The file is kept, because gateways that start now must lock the same one.
+    truncateSync(file);
+    return lockFile(file);
+  }
+}
+
+function lockFile(file: string): () => void {
+  const database = new Database(file, { timeout: 0 });
   try {
     // Never committed, so that the lock is held: two gateways would overwrite each other's journal.
     database.exec("BEGIN EXCLUSIVE");
