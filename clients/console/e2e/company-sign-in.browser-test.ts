@@ -44,6 +44,8 @@ test("an owner sets a company up as the manual says, and its people sign in by a
   await page.waitForURL(`${gateway.url}/`);
   await page.goto(`${gateway.url}/account`);
   await page.getByRole("heading", { name: "Company sign-in" }).waitFor();
+  await page.getByText("You have signed in at your company.").waitFor();
+  expect(await page.getByRole("button", { name: /Add a passkey|Turn on|Change password/ }).count()).toBe(0);
   await expectNoOverflow(page);
   await page.getByRole("button", { name: "Sign out" }).first().click();
   await page.getByRole("button", { name: "Continue with Acme" }).waitFor();

@@ -4,7 +4,7 @@ import { chooseTenant, chosenTenant } from "../page/tenant.ts";
 import { accountText as text } from "../texts/account.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
-import { AuthError, auth, signedInUser, type User } from "./auth-client.ts";
+import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
 import type { Company } from "./company-sign-in.tsx";
 import { NewPassword } from "./join-page.tsx";
 import { addPasskey } from "./passkeys.ts";
@@ -18,6 +18,8 @@ interface Account {
   readonly passkeys: readonly { readonly id: string; readonly name?: string; readonly createdAt: string }[];
   readonly tenants: readonly TenantOfPerson[];
   readonly companies: readonly Company[];
+  /** Whether the person has signed in at their company. Such a session cannot change passkeys, codes or the password. */
+  readonly isAtCompany: boolean;
 }
 
 interface Session {
@@ -56,7 +58,7 @@ export function AccountPage(): JSX.Element {
       go("sign-in");
     });
   if (account === null) return <Problem message={problem} />;
-  const { user, sessions, passkeys } = account;
+  const { user, sessions, passkeys, isAtCompany } = account;
   return (
     <div class="settings">
       <header>
@@ -75,28 +77,30 @@ export function AccountPage(): JSX.Element {
         </p>
       </header>
       {account.tenants.length > 1 && <Tenants tenants={account.tenants} />}
-      <section>
-        <h2>{text.passkeys}</h2>
-        <p class="soft">{text.passkeysHint}</p>
-        <div class="card rows">
-          {passkeys.map(({ id, name, createdAt }) => (
-            <Entry key={id} name={name || text.passkey} description={text.added(dateOf(createdAt))}>
-              <button type="button" class="button small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
-                {text.remove}
+      {!isAtCompany && (
+        <section>
+          <h2>{text.passkeys}</h2>
+          <p class="soft">{text.passkeysHint}</p>
+          <div class="card rows">
+            {passkeys.map(({ id, name, createdAt }) => (
+              <Entry key={id} name={name || text.passkey} description={text.added(dateOf(createdAt))}>
+                <button type="button" class="button small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
+                  {text.remove}
+                </button>
+              </Entry>
+            ))}
+            <div class="setting alone">
+              <button type="button" class="button small" disabled={isBusy} onClick={() => run(add)}>
+                {text.addPasskey}
               </button>
-            </Entry>
-          ))}
-          <div class="setting alone">
-            <button type="button" class="button small" disabled={isBusy} onClick={() => run(add)}>
-              {text.addPasskey}
-            </button>
+            </div>
           </div>
-        </div>
-      </section>
+        </section>
+      )}
       {account.companies.length > 0 && (
         <section>
           <h2>{text.companies}</h2>
-          <p class="soft">{text.companiesHint}</p>
+          <p class="soft">{isAtCompany ? text.signedInAtCompany : text.companiesHint}</p>
           <div class="card rows">
             {account.companies.map(({ id, company, tenantId }) => (
               <Entry key={id} name={company} description={tenantId} />
@@ -117,8 +121,8 @@ export function AccountPage(): JSX.Element {
           />
         </Dialog>
       )}
-      <TwoFactor isOn={user.twoFactorEnabled === true} onChange={load} />
-      <ChangePassword onChange={load} />
+      {!isAtCompany && <TwoFactor isOn={user.twoFactorEnabled === true} onChange={load} />}
+      {!isAtCompany && <ChangePassword onChange={load} />}
       <section>
         <h2>{text.sessions}</h2>
         <div class="card rows">
@@ -214,8 +218,8 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
 
 /** Reads everything that the page shows. Without a session, the person signs in first. */
 async function loaded(): Promise<Account | null> {
-  const user = await signedInUser();
-  if (user === null) {
+  const signIn = await currentSignIn();
+  if (signIn === null) {
     go("sign-in#account");
     return null;
   }
@@ -225,7 +229,7 @@ async function loaded(): Promise<Account | null> {
     tenants(),
     auth<{ readonly providers: readonly Company[] }>("providers/linked"),
   ]);
-  return { user, sessions, passkeys, tenants: ofPerson, companies };
+  return { user: signIn.user, isAtCompany: Boolean(signIn.session.provider), sessions, passkeys, tenants: ofPerson, companies };
 }
 
 /** Returns browser and system of a device, as far as its user agent tells them. */

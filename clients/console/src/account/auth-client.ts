@@ -45,7 +45,18 @@ export interface User {
   readonly twoFactorEnabled?: boolean;
 }
 
+interface SignIn {
+  readonly user: User;
+  /** `provider` is set after a sign-in at a company. */
+  readonly session: { readonly provider?: string | null };
+}
+
+/** Returns the session that the browser has, and its person; null if there is none. */
+export function currentSignIn(): Promise<SignIn | null> {
+  return auth<SignIn | null>("get-session");
+}
+
 /** Returns the person whose session the browser has; null if there is none. */
 export async function signedInUser(): Promise<User | null> {
-  return (await auth<{ user: User } | null>("get-session"))?.user ?? null;
+  return (await currentSignIn())?.user ?? null;
 }

@@ -123,6 +123,8 @@ function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
       <FieldRow>
         <Choice label={text.overlap} value={overlap} choices={overlaps} onChange={(next) => onChange({ overlap: next })} />
         <Choice label={text.catchUp} value={catchUp} choices={entriesOf(text.catchUps)} onChange={(next) => onChange({ catchUp: next })} />
+      </FieldRow>
+      <FieldRow>
         <TextField
           label={text.timeout}
           value={String(timeoutMinutes)}

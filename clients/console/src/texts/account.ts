@@ -59,6 +59,7 @@ export const accountText = {
 
   companies: "Company sign-in",
   companiesHint: "You can also sign in at your company. This opens only the tenant of the company.",
+  signedInAtCompany: "You have signed in at your company. If you also have a password or a passkey here, sign in with it to change them.",
 
   twoFactor: "Codes from an app",
   twoFactorHint: "After your password, a code from an authenticator app is required.",
