@@ -117,8 +117,8 @@ test("a limit is rejected if it names a removed member, or if no agent has a pri
   expect(await call(gateway, "PUT", "budget", { members: { bob: limits } })).toMatchObject({ status: 200 });
   for (const userId of ["bob", "kim"]) await owner.request({ type: "manage_members", action: "remove", userId }, "member_list");
   expect(await call(gateway, "PUT", "budget", { members: { bob: limits, kim: limits } })).toMatchObject({
-    status: 400,
-    body: { code: "INVALID_MESSAGE", details: [{ path: "/body/members/kim" }] },
+    status: 404,
+    body: { code: "MEMBER_NOT_FOUND", details: [{ path: "/body/members/kim" }] },
   });
   expect(await call(gateway, "PUT", "budget", { tenant: limits, members: { bob: limits } })).toMatchObject({ status: 200 });
   expect(await call(gateway, "PUT", "budget", { tenant: { week: { hard: "5" } } })).toMatchObject({ status: 400 });

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Budget, SpendingLimit, SpendingLimits } from "../../generated/gateway/types.ts";
-import { invalidField } from "../request/gateway-error.ts";
+import { GatewayError, invalidField } from "../request/gateway-error.ts";
 import { ownLimits, PERIODS } from "./budget.ts";
 import { toMicros } from "./credits.ts";
 
@@ -16,7 +16,7 @@ export interface BudgetFacts {
 /**
  * Checks that the new and changed limits of a budget can hold. Stored ones may stay, so that they do not block other changes. Pure.
  *
- * @throws GatewayError INVALID_MESSAGE
+ * @throws GatewayError INVALID_MESSAGE, MEMBER_NOT_FOUND
  */
 export function checkBudget(budget: Budget, stored: Budget, { hasPrices, isMember }: BudgetFacts): void {
   const members = Object.entries(budget.members ?? {});
@@ -30,7 +30,8 @@ export function checkBudget(budget: Budget, stored: Budget, { hasPrices, isMembe
     const before = ownLimits(stored, userId);
     const own = checkLimits(path, limits, before);
     if ((before === undefined || own.length > 0) && !isMember(userId)) {
-      throw invalidField(path, "names no member", "The budget names a user who is not a member. Use a user ID from the list of members.");
+      const message = "The budget names a user who is not a member. Use a user ID from the list of members.";
+      throw new GatewayError("MEMBER_NOT_FOUND", message, { details: [{ path, message: "names no member" }] });
     }
     added.push(...own);
   }

@@ -264,14 +264,15 @@ interface Billing {
 
   /**
    * Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
-   * or changed limit cannot hold: if no agent has a price, if it is for a user who is not a member, if its period is unknown, or if it is a
-   * soft limit above the hard one. Stored limits can always be kept or removed.
+   * or changed limit cannot hold: if no agent has a price, if its period is unknown, or if it is a soft limit above the hard one. Fails
+   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. Stored limits can always be kept or removed.
    */
   @put
   @route("/budget")
   @permission(Permission.billingWrite)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
+    ErrorCode.MEMBER_NOT_FOUND
   )
   writeBudget(...VersionedRequest, @body body: Budget): Versioned<Budget> | Problem;
 }
