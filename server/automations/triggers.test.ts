@@ -74,7 +74,7 @@ test("members without access to the audit get no events except those of sessions
   const { agents, watcher } = acme;
   await watcher.request({ type: "manage_members", action: "add", userId: "bob", role: "member" }, "member_list");
   const types = ["member.added", "session.created"];
-  const { id } = await acme.create({ prompt: "{{event.type}}", triggers: [{ type: "event", types }] }, "acme~bob");
+  const { id } = await acme.create({ prompt: "{{event.type}}", overlap: "skip", triggers: [{ type: "event", types }] }, "acme~bob");
   await watcher.request({ type: "manage_members", action: "add", userId: "eve", role: "member" }, "member_list");
   await watcher.createSession("scripted");
   expect((await agents.next()).input.text).toBe("session.created");

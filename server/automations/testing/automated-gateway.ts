@@ -22,6 +22,8 @@ export class AutomatedGateway {
   readonly watcher: TestClient;
   /** Runs that have changed while a test was waiting for another one. */
   readonly #changed = new Set<string>();
+  /** Runs that `until` has returned, each with its status. Further events about them may still be unread. */
+  readonly #returned = new Set<string>();
 
   private constructor(gateway: TestGateway, agents: ScriptedAgents, watcher: TestClient) {
     this.gateway = gateway;
@@ -54,7 +56,7 @@ export class AutomatedGateway {
     return started.body;
   }
 
-  /** Waits until a run has a status. Returns it. */
+  /** Waits until a run has a status, by default a run that was not returned with it yet. */
   async until(status: RunStatus, runId?: string): Promise<RecordedRun> {
     for (;;) {
       const id = runId !== undefined && this.#changed.delete(runId) ? runId : (await this.watcher.next("automation_run")).runId;
@@ -63,7 +65,9 @@ export class AutomatedGateway {
         continue;
       }
       const { body } = await this.call<RecordedRun>("GET", `${RUNS}/${id}`);
-      if (body.status === status) return body;
+      if (body.status !== status || (runId === undefined && this.#returned.has(`${id} ${status}`))) continue;
+      this.#returned.add(`${id} ${status}`);
+      return body;
     }
   }
 }
