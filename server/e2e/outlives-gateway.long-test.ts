@@ -1,4 +1,4 @@
-import { readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
@@ -83,6 +83,8 @@ function storyOf(events: readonly DurableEvent[]): Record<string, string> {
   for (const event of events) {
     const { seq: _seq, ts: _ts, sessionId: _session, type, ...rest } = event as DurableEvent & { text?: string; data?: string };
     if (type === "agent.starting") continue;
+    // Only the gateway that has started the turn knows that a file was absent. The rewind in `play` checks that the others find it out.
+    if ("earlier" in rest && rest.earlier === "absent") delete rest.earlier;
     const [strand] = type.split(/[._]/) as [string];
     const piece = { text_delta: rest.text, "thinking.progress": rest.text, "terminal.stream": rest.data }[type as string];
     const said = piece ?? `${JSON.stringify(rest).replaceAll(/"(turnId|requestId|terminalId|durationMs)":("[^"]*"|\d+)/g, '"$1":""')}\n`;
@@ -113,7 +115,13 @@ async function play(kills: number) {
       await following;
     }
   }
-  const ledger = await readFile(join(gateway.dataDir, "sessions", sessionId, "workspace/ledger.txt"), "utf8");
+  const workspace = join(gateway.dataDir, "sessions", sessionId, "workspace");
+  const ledger = await readFile(join(workspace, "ledger.txt"), "utf8");
+  const rewinding = await TestClient.connect(gateway.url);
+  const turnId = watcher.events.find((event) => event.type === "turn_started")?.turnId;
+  await rewinding.request({ type: "rewind_session", sessionId, turnId }, "ack");
+  await rewinding.close();
+  expect(await readdir(workspace)).toEqual([]);
   return { events: watcher.events, ledger, killed };
 }
 
