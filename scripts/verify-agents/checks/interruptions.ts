@@ -8,8 +8,11 @@ import type { Step } from "../model/scripted-model.ts";
 import { completionOf, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
-/** Runs until the file `released` exists. It holds a lock for as long as it lives. */
-const HELD_SCRIPT = "exec 9>lock; flock 9; touch began; until [ -e released ]; do sleep 0.1; done; touch finished\n";
+/**
+ * Runs until the file `released` exists. It holds a lock for as long as it lives. It reports its start after a second, because Codex kills
+ * a command that is stopped at once, but not one that has run for a while.
+ */
+const HELD_SCRIPT = "exec 9>lock; flock 9; sleep 1; touch began; until [ -e released ]; do sleep 0.1; done; touch finished\n";
 const POLL_MS = 50;
 /** Time for guidance to interrupt a command. No event reports that an agent has left a command running. */
 const GUIDANCE_MS = 15_000;
