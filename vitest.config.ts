@@ -12,10 +12,11 @@ const exclude = [...defaultExclude, "conformance/documents/**"];
 
 /**
  * Test files run one after the other in two processes, which load each module once. A file that changes its process (by mocks, fake
- * timers, environment variables, handlers or flags) or measures its memory gets one of its own. So does one that imports JSX, which
- * only Vite can load.
+ * timers, environment variables, handlers, flags or limits) or measures its memory gets one of its own. So does one that imports JSX,
+ * which only Vite can load.
  */
-const NEEDS_OWN_PROCESS = /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|\.tsx";/;
+const NEEDS_OWN_PROCESS =
+  /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|limitFiles\(process\.pid|\.tsx";/;
 const isolated: string[] = [];
 for await (const path of glob(QUICK, { exclude: ["**/node_modules/**"] })) {
   if (NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8"))) isolated.push(path);
