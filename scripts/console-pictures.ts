@@ -60,4 +60,4 @@ await inTemporaryFolder(async (dataDir) => {
     await browser.close();
     await gateway.end();
   }
-});
+}, 10 * 60_000);

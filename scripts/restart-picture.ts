@@ -78,4 +78,4 @@ await inTemporaryFolder(async (folder) => {
   } finally {
     await browser.close();
   }
-});
+}, 10 * 60_000);
