@@ -15,7 +15,7 @@ const SLOWEST = [
 // Tests of several gateways. They start PostgreSQL, which has to be installed: see docs/contributing.md.
 export default defineConfig({
   test: {
-    include: ["{server,identity,scripts,clients,conformance,compatibility}/**/*.cluster-test.ts"],
+    include: ["{server,scripts,clients,conformance}/**/*.cluster-test.ts"],
     globalSetup: "server/cluster/testing/start-postgres.ts",
     ...PATIENT,
     // Each module is loaded once, so no test may change its process.

@@ -4,7 +4,7 @@ import { defaultExclude, defineConfig } from "vitest/config";
 import { IN_SHARED_PROCESS, PATIENT } from "./scripts/test/shared-options.ts";
 import { slowestFirst } from "./scripts/test/slowest-first.ts";
 
-const FOLDERS = "{server,identity,concordance,spec,scripts,clients,conformance,compatibility,log,rooms,text-files}";
+const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages}";
 const QUICK = `${FOLDERS}/**/*.test.ts`;
 const LONG = `${FOLDERS}/**/*.long-test.ts`;
 // A package of its own, with tests and tools of its own.

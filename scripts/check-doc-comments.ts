@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
  */
 
 /** The folders that `npm run lint` checks. */
-const FOLDERS = ["clients", "compatibility", "concordance", "conformance", "log", "rooms", "scripts", "server", "spec", "text-files"];
+const FOLDERS = ["clients", "concordance", "conformance", "packages", "scripts", "server", "spec"];
 
 /** Generated and installed files, and published texts, which are frozen. */
 const SKIPPED = /(^|\/)(node_modules|_?generated|dist|\.venv|released|spec\/requirements|spec\/concordance\/requirements\.tsp)(\/|$)/;

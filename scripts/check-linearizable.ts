@@ -1,8 +1,8 @@
 import { parseArgs } from "node:util";
 import { BadHistory } from "../concordance/simulation/linearizability/bad-history.ts";
 import { checkText } from "../concordance/simulation/linearizability/check-file.ts";
-import { TextFileError } from "../text-files/decode-text.ts";
-import { readText } from "../text-files/read-text.ts";
+import { TextFileError } from "../packages/text-files/decode-text.ts";
+import { readText } from "../packages/text-files/read-text.ts";
 
 const USAGE = `Usage: npm run check:linearizable -- [--seconds N] FILE…
 

@@ -16,7 +16,7 @@ const SCRIPTS = [
   ["conformance:cluster"],
   ["test:cluster", "--", "cluster/faults"],
   ["concordance:chaos", "--", "--seconds", "300", "--seed", String(seed)],
-  ["test:long", "--", "server/jobs/kills", "server/e2e/mixed-load", "server/e2e/crash", "concordance/differential"],
+  ["test:long", "--", "server/core/jobs/kills", "server/test/mixed-load", "server/test/crash", "concordance/differential"],
 ];
 
 const failed = SCRIPTS.filter((script) => {

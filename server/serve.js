@@ -8,9 +8,9 @@ const started = await bootstrap();
 
 /** The rest of the gateway, in parts: between them the event loop turns, so that probes are answered while it loads. */
 const PARTS = [
-  () => import("./observability/logger.ts"),
-  () => import("./websocket/websocket-server.ts"),
-  () => import("./observability/metrics.ts"),
+  () => import("./core/observability/logger.ts"),
+  () => import("./transports/websocket/websocket-server.ts"),
+  () => import("./core/observability/metrics.ts"),
   () => import("fastify"),
   () => import("./app/app.ts"),
 ];

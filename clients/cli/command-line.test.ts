@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../server/testing/temporary-folder.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { UsageError } from "./arguments.ts";
 import { CommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, onTestFinished } from "vitest";
 
-const ENTRY = fileURLToPath(new URL("../../server/testing/serve-with-parent.js", import.meta.url));
+const ENTRY = fileURLToPath(new URL("../../server/test/fixtures/serve-with-parent.js", import.meta.url));
 
 /** Hides the keys of whoever runs the tests, which would add an agent. */
 const NO_MODELS = { ANTHROPIC_API_KEY: "", OPENAI_API_KEY: "", OLLAMA_HOST: "" };

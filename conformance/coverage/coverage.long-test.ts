@@ -158,7 +158,7 @@ model CountFiles {
 `;
 
 test("adding a message makes coverage fail until a trace exists", async () => {
-  await using copy = await RepositoryCopy.make("conformance", "text-files");
+  await using copy = await RepositoryCopy.make("conformance", "packages/text-files");
   const coverage = () => copy.run("conformance/coverage/main.ts");
   expect(await coverage()).toMatchObject({ code: 0 });
 

@@ -309,11 +309,11 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
   const ofForms = ["POST /api/v1/files", "POST /api/v1/skills", `PUT ${SKILL}`];
   // Sign-in providers need accounts at the gateway, and a provider: see `companies.long-test.ts`.
   const ofCompanies = ["GET", "PUT", "DELETE"].map((method) => `${method} ${PROVIDER}`);
-  // Services that can be connected are elsewhere: see `server/integrations/`.
+  // Services that can be connected are elsewhere: see `server/features/integrations/`.
   const ofServices = endpointsOf("gateway.json").filter((endpoint) =>
     /^(PUT|DELETE) .*\/integrations\/|\/github\/|\/(repository|pull-request)$/.test(endpoint),
   );
-  // Jobs follow from other requests: see `server/jobs/jobs-operations.test.ts`.
+  // Jobs follow from other requests: see `server/core/jobs/jobs-operations.test.ts`.
   const ofJobs = endpointsOf("gateway.json").filter((endpoint) => endpoint.includes("/{jobId}"));
   const { body: gateways } = await rest.expect(200, "GET /api/v1/gateways");
   const gatewayIds = (gateways["items"] as { id: string }[]).map(({ id }) => id);

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { StartedTarget } from "./started-target.ts";
 
 // Both end with the process that started them, however that ends.
-const GATEWAY = [fileURLToPath(new URL("../../server/testing/serve-with-parent.js", import.meta.url))];
+const GATEWAY = [fileURLToPath(new URL("../../server/test/fixtures/serve-with-parent.js", import.meta.url))];
 /** Command that starts a node of Concordance. */
 export const OWN_CONCORDANCE = [
   process.execPath,

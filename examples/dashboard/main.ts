@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { createDialogue, defineEvent } from "../../rooms/src/index.ts";
+import { createDialogue, defineEvent } from "../../packages/rooms/src/index.ts";
 import { listen, pageServer } from "../shared/page-server.ts";
 import { sample } from "./sample.ts";
 

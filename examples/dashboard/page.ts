@@ -1,4 +1,4 @@
-import { createDialogueClient, type OutputOf } from "../../rooms/src/client/index.ts";
+import { createDialogueClient, type OutputOf } from "../../packages/rooms/src/client/index.ts";
 import { find, showStatus } from "../shared/elements.ts";
 import type { App } from "./main.ts";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { createDialogue, defineEvent, Err, type EventMessage, Ok, type Result } from "../../rooms/src/index.ts";
+import { createDialogue, defineEvent, Err, type EventMessage, Ok, type Result } from "../../packages/rooms/src/index.ts";
 import { listen, pageServer } from "../shared/page-server.ts";
 import { COLUMNS, drop, type Game, NEW_GAME } from "./rules.ts";
 

@@ -1,4 +1,4 @@
-import { createDialogueClient } from "../../rooms/src/client/index.ts";
+import { createDialogueClient } from "../../packages/rooms/src/client/index.ts";
 import { element, find, showStatus } from "../shared/elements.ts";
 import type { App } from "./main.ts";
 import { COLUMNS, type Game, NEW_GAME, ROWS } from "./rules.ts";

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { DatabasePool } from "../../server/storage/database-pool.ts";
-import type { Layout } from "../../server/storage/layout.ts";
-import { createSession } from "../../server/storage/session-database.ts";
-import { seededRandom } from "../../server/testing/seeded-random.ts";
+import { DatabasePool } from "../../server/core/storage/database-pool.ts";
+import type { Layout } from "../../server/core/storage/layout.ts";
+import { createSession } from "../../server/core/storage/session-database.ts";
+import { seededRandom } from "../../server/test/fixtures/seeded-random.ts";
 
 /** The most frequent words, in their order. */
 const COMMON = "the of and to a in is that for it with this file error test function request deploy server value".split(" ");

@@ -17,9 +17,9 @@ const BUNDLE = join(ROOT, "concordance/dist");
 await rm(DIST, { recursive: true, force: true });
 await bundleConcordance(BUNDLE);
 await Promise.all([
-  compile("tsconfig.build.json"),
+  compile("scripts/build/tsconfig.build.json"),
   copyInto(DIST, "generated"),
-  copyInto(DIST, "server", (path) => !path.endsWith("/testing")),
+  copyInto(DIST, "server", (path) => !path.endsWith("/testing") && path !== "server/test"),
   copyInto(DIST, "concordance", (path) => !path.startsWith("concordance/simulation")),
   copyInto(DIST, "conformance/traces"),
   copyInto(DIST, "spec/examples", (path) => !path.endsWith(".json") || path.endsWith("/valid-full.json")),

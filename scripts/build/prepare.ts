@@ -9,5 +9,5 @@ await Promise.all([
   import("./main.ts"),
   compile("clients/typescript/tsconfig.build.json"),
   compile("clients/concordance/tsconfig.build.json"),
-  compile("rooms/tsconfig.build.json"),
+  compile("packages/rooms/tsconfig.build.json"),
 ]);

@@ -15,7 +15,7 @@ const PROGRAMS = [
   "server/serve.js",
   "server/sessions/hosting/host-entry.js",
   "server/cluster/guard/guarded-host-entry.js",
-  "identity/main.ts",
+  "server/identity/provider/main.ts",
   "server/**/*.worker.ts",
   "server/agents/acp/testing/test-agent.ts",
   "conformance/agent/main.ts",

@@ -6,8 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { findings } from "../../clients/console/e2e/accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "../../clients/console/e2e/console-page.ts";
 import { startBrowser } from "../../clients/testing/browser.ts";
-import { startWaitingTurn } from "../../server/gateways/testing/waiting-turn.ts";
-import { TestClient } from "../../server/testing/test-client.ts";
+import { startWaitingTurn } from "../../server/features/gateways/testing/waiting-turn.ts";
+import { TestClient } from "../../server/test/fixtures/test-client.ts";
 
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
 

@@ -18,7 +18,7 @@ model CountFiles {
   ending?: string = ".ts";
 }
 `;
-const SERVICE = "server/workspace/files-service.ts";
+const SERVICE = "server/files/workspace/files-service.ts";
 const METHOD = `
   async countFiles({ sessionId, ending }: { sessionId: string; ending: string }) {
     return { sessionId, path: ending, entries: [] };
@@ -32,7 +32,7 @@ function missingMethods(output: string): string[] {
 }
 
 test("adding a message: edit the spec, generate, and the compiler names the one method that is missing", async () => {
-  await using copy = await RepositoryCopy.make("server", "identity", "log", "rooms", "text-files", "clients/concordance/src");
+  await using copy = await RepositoryCopy.make("server", "packages", "clients/concordance/src");
   await writeFile(
     copy.path("tsconfig.json"),
     (await readFile(copy.path("tsconfig.json"), "utf8")).replace(/"include": [^\]]*\]/, '"include": ["server", "generated"]'),

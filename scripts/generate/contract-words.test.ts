@@ -17,7 +17,7 @@ test("INTERNAL says what is kept on a full disk, and not to be sent again", () =
 });
 
 test("file_changed names the folders that the gateway ignores", () => {
-  const source = readFileSync(join(ROOT, "server/workspace/ignored-folders.ts"), "utf8");
+  const source = readFileSync(join(ROOT, "server/files/workspace/ignored-folders.ts"), "utf8");
   const [, folders = ""] = /TOOL_FOLDERS: .* = new Set\(\[(.*)\]\)/.exec(source) ?? [];
   const told = [...described("FileChanged").matchAll(NAMES)].map(([, name]) => name);
   expect(told).toEqual([...(JSON.parse(`[${folders}]`) as string[]), ".gitignore", "files_skipped"]);

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../server/testing/temporary-folder.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { layerViolations } from "./violations.ts";
 
 /** Checks a checkout that has only these files. */
@@ -18,22 +18,36 @@ const TYPE = "export type T = string;\n";
 
 test("an import of an upper layer is reported, even of a type, with what the folder is for", async () => {
   const violations = await check({
-    "server/app/app.ts": 'import type { T } from "../storage/a.ts";\nexport type App = T;\n',
-    "server/storage/a.ts": 'import type { App } from "../app/app.ts";\nexport type T = App;\n',
+    "server/app/app.ts": 'import type { T } from "../core/storage/a.ts";\nexport type App = T;\n',
+    "server/core/storage/a.ts": 'import type { App } from "../../app/app.ts";\nexport type T = App;\n',
   });
   expect(violations).toHaveLength(1);
-  expect(violations[0]).toMatch(/^server\/storage\/a\.ts imports server\/app\/app\.ts\n.*holds the journal and the databases/);
+  expect(violations[0]).toMatch(/^server\/core\/storage\/a\.ts imports server\/app\/app\.ts\n.*holds what every part of the gateway uses/);
 });
 
-test("an import of a folder of the same layer is reported unless it is listed", async () => {
-  const files = { "server/http/a.ts": 'export type { T } from "../pipeline/b.ts";\n', "server/pipeline/b.ts": TYPE };
+test("the layers inside a folder are checked too", async () => {
+  const files = { "server/transports/http/a.ts": 'export type { T } from "../pipeline/b.ts";\n', "server/transports/pipeline/b.ts": TYPE };
   expect(await check(files)).toEqual([]);
-  const reversed = { "server/pipeline/a.ts": 'export type { T } from "../http/b.ts";\n', "server/http/b.ts": TYPE };
+  const reversed = { "server/transports/pipeline/a.ts": 'export type { T } from "../http/b.ts";\n', "server/transports/http/b.ts": TYPE };
   expect(await check(reversed)).toHaveLength(1);
 });
 
+test("an import of a folder of the same layer is reported unless it is listed", async () => {
+  const listed = { "server/core/security/a.ts": 'export type { T } from "../config/b.ts";\n', "server/core/config/b.ts": TYPE };
+  expect(await check(listed)).toEqual([]);
+  const unlisted = { "server/core/config/a.ts": 'export type { T } from "../security/b.ts";\n', "server/core/security/b.ts": TYPE };
+  expect(await check(unlisted)).toHaveLength(1);
+});
+
+test("a new feature needs no entry, and features may not import each other in a cycle", async () => {
+  const files = { "server/features/a/a.ts": 'export type { T } from "../b/b.ts";\n', "server/features/b/b.ts": TYPE };
+  expect(await check(files)).toEqual([]);
+  const back = { "server/features/b/c.ts": 'export type { T } from "../a/d.ts";\n', "server/features/a/d.ts": TYPE };
+  expect(await check({ ...files, ...back })).toEqual([expect.stringContaining("These folders import each other.")]);
+});
+
 test("a folder without a layer is reported", async () => {
-  const violations = await check({ "server/new/a.ts": 'export type { T } from "../wire/b.ts";\n', "server/wire/b.ts": TYPE });
+  const violations = await check({ "server/new/a.ts": 'export type { T } from "../core/util/b.ts";\n', "server/core/util/b.ts": TYPE });
   expect(violations).toEqual([expect.stringContaining("The folder is in no layer.")]);
 });
 
@@ -50,16 +64,22 @@ test("folders of other products may not import each other in a ring", async () =
 });
 
 test("tests may import anything", async () => {
-  const files = { "server/storage/a.test.ts": 'import "../app/app.ts";\n', "server/app/app.ts": TYPE };
+  const files = { "server/core/storage/a.test.ts": 'import "../../app/app.ts";\n', "server/app/app.ts": TYPE };
   expect(await check(files)).toEqual([]);
 });
 
 test("an import of another product is reported", async () => {
-  const violations = await check({ "clients/a/a.ts": 'export type { T } from "../../server/wire/b.ts";\n', "server/wire/b.ts": TYPE });
+  const violations = await check({
+    "clients/a/a.ts": 'export type { T } from "../../server/core/util/b.ts";\n',
+    "server/core/util/b.ts": TYPE,
+  });
   expect(violations).toEqual([expect.stringContaining("Products import nothing from each other")]);
 });
 
 test("an import of a product is reported in a folder that products share", async () => {
-  const violations = await check({ "log/a.ts": 'export type { T } from "../server/wire/b.ts";\n', "server/wire/b.ts": TYPE });
+  const violations = await check({
+    "packages/event-log/a.ts": 'export type { T } from "../../server/core/util/b.ts";\n',
+    "server/core/util/b.ts": TYPE,
+  });
   expect(violations).toEqual([expect.stringContaining("log/ runs without the products")]);
 });

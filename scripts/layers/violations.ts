@@ -2,7 +2,7 @@ import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
 import { FORBIDDEN, OPTIONS } from "./rules.ts";
 
 /** Folders whose imports are checked. */
-const CHECKED = ["server", "concordance", "clients", "conformance", "scripts", "log", "rooms", "text-files"];
+const CHECKED = ["server", "concordance", "clients", "conformance", "scripts", "packages"];
 
 /**
  * Lists the imports that break the layers, a message each. Cycles between folders are reported once the layers hold: an import

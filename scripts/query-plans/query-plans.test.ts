@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import type Database from "better-sqlite3";
 import { expect, test } from "vitest";
-import { folderStorage } from "../../rooms/src/folder.ts";
-import { changeIndex } from "../../server/search/index/index-file.ts";
-import { IdentityProcess } from "../../server/testing/identity-process.ts";
-import { temporaryFolder } from "../../server/testing/temporary-folder.ts";
+import { folderStorage } from "../../packages/rooms/src/folder.ts";
+import { changeIndex } from "../../server/features/search/index/index-file.ts";
+import { IdentityProcess } from "../../server/test/fixtures/identity-process.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { SQLITE_EXCEPTIONS } from "./exceptions.ts";
 import { gatewaySchemas, openSchema } from "./schemas.ts";
 import { sqliteProblems } from "./sqlite-problems.ts";
@@ -22,8 +22,8 @@ async function openSchemas(): Promise<(path: string) => Database.Database[]> {
   ];
   const gateway = gatewaySchemas();
   return (path) => {
-    if (path.startsWith("identity/")) return [accounts];
-    return path.startsWith("rooms/") ? [embedded] : [...gateway, search];
+    if (path.startsWith("server/identity/provider/")) return [accounts];
+    return path.startsWith("packages/rooms/") ? [embedded] : [...gateway, search];
   };
 }
 

@@ -1,7 +1,7 @@
 import Database from "better-sqlite3";
 import { onTestFinished } from "vitest";
-import { MIGRATIONS } from "../../server/storage/database-files.ts";
-import { CONTAINS_WORDS } from "../../server/storage/fold-text.ts";
+import { MIGRATIONS } from "../../server/core/storage/database-files.ts";
+import { CONTAINS_WORDS } from "../../server/core/storage/fold-text.ts";
 
 /** Opens a database until the end of the test. */
 export function openSchema(path: string, migrations: readonly string[] = []): Database.Database {

@@ -21,7 +21,9 @@ const STATEMENT = /^(SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH) /;
 
 /** Reads the source of the gateway, of its accounts and of rooms, without tests. */
 export function readSources(): Map<string, string> {
-  const paths = globSync("{server,identity,log,rooms/src}/**/*.ts", { cwd: ROOT }).filter((path) => !/test\.ts$|\btesting\b/.test(path));
+  const paths = globSync("{server,packages/event-log,packages/rooms/src}/**/*.ts", { cwd: ROOT }).filter(
+    (path) => !/test\.ts$|\btesting\b|^server\/test\//.test(path),
+  );
   return new Map(paths.sort().map((path) => [path.replaceAll("\\", "/"), readFileSync(join(ROOT, path), "utf8")]));
 }
 

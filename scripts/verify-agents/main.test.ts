@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../server/testing/temporary-folder.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { parseOptions } from "./options.ts";
 
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));

@@ -2,8 +2,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ConfigError } from "../config/environment.ts";
-import { temporaryFolder } from "../testing/temporary-folder.ts";
+import { ConfigError } from "../core/config/environment.ts";
+import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { parseAgentsFile, readAgentsFile } from "./agents-file.ts";
 
 /** Returns the problems of a file. */

@@ -2,9 +2,9 @@ import { AgentsFile } from "../../generated/gateway/config-validators.js";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { CreateSession } from "../../generated/gateway/validators.js";
 import { explain } from "../../generated/runtime/validation.ts";
-import { ConfigError } from "../config/environment.ts";
-import { parseSettingsFile, readSettingsFile } from "../config/settings-file.ts";
-import { isRecord } from "../foundation/is-record.ts";
+import { ConfigError } from "../core/config/environment.ts";
+import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
+import { isRecord } from "../core/util/is-record.ts";
 
 /**
  * Reads the agents file given by `AGENTS_FILE`.

@@ -1,8 +1,8 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Agent, AgentCheck } from "../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../request/cursor.ts";
-import type { Membership } from "../request/membership.ts";
-import { paginate } from "../request/paging.ts";
+import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
+import type { Membership } from "../core/request/membership.ts";
+import { paginate } from "../core/request/paging.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
 
 /** The caller of an operation. */

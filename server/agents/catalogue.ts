@@ -1,12 +1,12 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Agent, AgentConfig, AgentPricing } from "../../generated/gateway/types.ts";
-import { GatewayError } from "../request/gateway-error.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentSurroundings, problemOf } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
-import { endpointUrl } from "./ensemble/endpoint-url.ts";
-import { ModelClient } from "./ensemble/model-client.ts";
-import { textOf, userMessage } from "./ensemble/model-messages.ts";
-import type { FirstTurn } from "./ensemble/session-title.ts";
+import { endpointUrl } from "./model/endpoint-url.ts";
+import { ModelClient } from "./model/model-client.ts";
+import { textOf, userMessage } from "./model/model-messages.ts";
+import type { FirstTurn } from "./model/session-title.ts";
 import type { Podium } from "./podium/podium.ts";
 import { secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
@@ -108,7 +108,7 @@ export class AgentCatalogue {
     const key = apiKey === undefined ? null : ((await keyOf(apiKey)) ?? process.env[apiKey] ?? null);
     if (apiKey !== undefined && !key) return null;
     // Loaded on demand, because it needs the library of the Agent Client Protocol.
-    const { TITLE_TOKENS, titleQuestion } = await import("./ensemble/session-title.ts");
+    const { TITLE_TOKENS, titleQuestion } = await import("./model/session-title.ts");
     const { messages } = await this.#models.request(
       {
         endpoint: { api, url: endpointUrl(entry), model, key, silenceMs: LIMITS.agentSilence },

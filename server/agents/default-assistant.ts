@@ -1,5 +1,5 @@
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
-import type { Env } from "../config/variables.ts";
+import type { Env } from "../core/config/variables.ts";
 
 /** Agent type of the model agent that needs no configuration but a key. */
 export const ASSISTANT = "assistant";

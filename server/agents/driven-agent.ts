@@ -1,6 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
-import type { ModelClient } from "./ensemble/model-client.ts";
+import type { ModelClient } from "./model/model-client.ts";
 import type { PodiumAccess } from "./podium/podium.ts";
 import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } from "./runtime/agent-runtime.ts";
 import { checkRuntime } from "./runtime/check-runtime.ts";
@@ -36,7 +36,7 @@ async function runtimeOf(entry: AgentConfig, { models, podium }: SharedServices)
       return new AcpRuntime(entry);
     }
     case "ensemble": {
-      const { EnsembleRuntime } = await import("./ensemble/ensemble-runtime.ts");
+      const { EnsembleRuntime } = await import("./model/ensemble-runtime.ts");
       return new EnsembleRuntime(entry, models);
     }
     case "podium": {

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
-import { isRecord } from "../foundation/is-record.ts";
+import { isRecord } from "../core/util/is-record.ts";
 import { assistant } from "./default-assistant.ts";
 
 /** Time in which Ollama must answer, in ms. */

@@ -1,10 +1,10 @@
 import type { AddressInfo } from "node:net";
-import type { Drain } from "../gateways/drain.ts";
-import type { HttpListener } from "../http/http-listener.ts";
-import { removeEndedJobs } from "../jobs/job-retention.ts";
-import { Metrics } from "../observability/metrics.ts";
-import type { OpenAccess } from "../people/access/open-access.ts";
-import { writeFact } from "../platform/facts.ts";
+import { removeEndedJobs } from "../core/jobs/job-retention.ts";
+import { Metrics } from "../core/observability/metrics.ts";
+import { writeFact } from "../core/platform/facts.ts";
+import type { Drain } from "../features/gateways/drain.ts";
+import type { OpenAccess } from "../identity/people/access/open-access.ts";
+import type { HttpListener } from "../transports/http/http-listener.ts";
 import { type CoreOptions, openCore } from "./core.ts";
 import { DailySweep } from "./daily-sweep.ts";
 import { createGatewayParts } from "./gateways.ts";

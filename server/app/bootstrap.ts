@@ -1,5 +1,5 @@
-import { type Config, ConfigError, readConfig } from "../config/environment.ts";
-import { HttpListener } from "../http/http-listener.ts";
+import { type Config, ConfigError, readConfig } from "../core/config/environment.ts";
+import { HttpListener } from "../transports/http/http-listener.ts";
 
 /** Exit codes of sysexits.h. */
 export const EXIT_FAILURE = 1;

@@ -1,6 +1,6 @@
 import type { Cluster } from "../cluster/cluster.ts";
-import { ConfigStore } from "../configuration/config-store.ts";
-import { ConfigurationRecorder } from "../journal/configuration-recorder.ts";
+import { ConfigurationRecorder } from "../features/audit/configuration-recorder.ts";
+import { ConfigStore } from "../features/settings/config-store.ts";
 import type { Core } from "./core.ts";
 
 /** Creates the access to the configuration store: Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded one. */

@@ -1,8 +1,8 @@
-import { projectDefaults } from "../configuration/projects/project-defaults.ts";
-import { SettingsCheck } from "../integrations/conversations/settings-check.ts";
-import type { IntegrationsService } from "../integrations/integrations-service.ts";
-import { LinearIntegration } from "../integrations/linear/linear-integration.ts";
-import { SlackIntegration } from "../integrations/slack/slack-integration.ts";
+import { SettingsCheck } from "../features/integrations/conversations/settings-check.ts";
+import type { IntegrationsService } from "../features/integrations/integrations-service.ts";
+import { LinearIntegration } from "../features/integrations/linear/linear-integration.ts";
+import { SlackIntegration } from "../features/integrations/slack/slack-integration.ts";
+import { projectDefaults } from "../features/settings/projects/project-defaults.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";

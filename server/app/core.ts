@@ -4,16 +4,16 @@ import type { RoomsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Config } from "../config/environment.ts";
-import { ALONE, type Gateways } from "../foundation/gateways.ts";
-import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
-import type { Logger } from "../observability/logger.ts";
-import type { Metrics } from "../observability/metrics.ts";
-import type { Tracing } from "../observability/tracing.ts";
-import type { TokenVerifier } from "../people/auth/authenticator.ts";
-import { TenantGate } from "../platform/tenant-gate.ts";
-import { Storage } from "../storage/storage.ts";
-import { loadClosedTenants } from "../tenants/closed-tenants.ts";
+import type { Config } from "../core/config/environment.ts";
+import type { Logger } from "../core/observability/logger.ts";
+import type { Metrics } from "../core/observability/metrics.ts";
+import type { Tracing } from "../core/observability/tracing.ts";
+import { TenantGate } from "../core/platform/tenant-gate.ts";
+import { Storage } from "../core/storage/storage.ts";
+import { ALONE, type Gateways } from "../core/util/gateways.ts";
+import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
+import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
+import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { createObserver, type Observer } from "./observer.ts";
 
 /** Settings and tools that are supplied by the process, or by a test. */

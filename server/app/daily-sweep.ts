@@ -1,6 +1,6 @@
-import { Elsewhere, type Gateways } from "../foundation/gateways.ts";
-import { readFact, writeFact } from "../platform/facts.ts";
-import type { PlatformDatabase } from "../platform/platform-database.ts";
+import { readFact, writeFact } from "../core/platform/facts.ts";
+import type { PlatformDatabase } from "../core/platform/platform-database.ts";
+import { Elsewhere, type Gateways } from "../core/util/gateways.ts";
 
 export interface DailySweepOptions {
   readonly gateways: Gateways;

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { nullIfMissing } from "../workspace/workspace-path.ts";
+import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 
 /** Name of the file in the data folder that has the ID of the gateway's process, and an ID of its start. */
 const FILE = "process";

@@ -2,13 +2,13 @@ import { hostname } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Doors } from "../cluster/drain/cluster-drain.ts";
-import { Drain } from "../gateways/drain.ts";
-import type { GatewayRegister } from "../gateways/gateway-register.ts";
-import { GatewaysOperations } from "../gateways/gateways-operations.ts";
-import { countRunningTurns, LoneGateway } from "../gateways/lone-gateway.ts";
+import { Drain } from "../features/gateways/drain.ts";
+import type { GatewayRegister } from "../features/gateways/gateway-register.ts";
+import { GatewaysOperations } from "../features/gateways/gateways-operations.ts";
+import { countRunningTurns, LoneGateway } from "../features/gateways/lone-gateway.ts";
+import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
 import type { Dependency } from "./health-operations.ts";
-import type { OperatorRequest } from "./operator/operator-command.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";
 
@@ -84,7 +84,7 @@ async function inCluster(
   const register = new ClusterRegister(cluster, { runningTurns: () => countRunningTurns(directory), drain: () => drain.begin() });
   await register.name(name);
   cluster.serve<OperatorRequest>("operator", async (request) =>
-    (await import("./operator/cluster-host.ts")).answerOperator(cluster, platform, request),
+    (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, platform, request),
   );
   const health = new ClusterHealth(cluster, metrics);
   const dependencies = [

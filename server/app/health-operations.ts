@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { DependencyCheck } from "../../generated/gateway/types.ts";
-import type { Logger } from "../observability/logger.ts";
-import type { Call } from "../request/call.ts";
-import { GatewayError } from "../request/gateway-error.ts";
+import type { Logger } from "../core/observability/logger.ts";
+import type { Call } from "../core/request/call.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 
 /** A dependency of the gateway. `check` rejects if it is unavailable; the message of a `GatewayError` is shown to the caller. */
 export interface Dependency {

@@ -1,13 +1,13 @@
 import type { SessionRepository } from "../../generated/gateway/types.ts";
-import { isResponsible } from "../foundation/responsible.ts";
-import { GitProxy } from "../integrations/github/git-proxy.ts";
-import { GithubIntegration } from "../integrations/github/github-integration.ts";
-import { GithubRepositories } from "../integrations/github/github-repositories.ts";
-import { SessionBranches } from "../integrations/github/session-branches.ts";
-import { IntegrationStore } from "../integrations/integration-store.ts";
-import { IntegrationsService } from "../integrations/integrations-service.ts";
-import { restrictedRequest } from "../security/restricted-fetch.ts";
-import type { SealedSecrets } from "../security/sealed-secrets.ts";
+import { restrictedRequest } from "../core/security/restricted-fetch.ts";
+import type { SealedSecrets } from "../core/security/sealed-secrets.ts";
+import { isResponsible } from "../core/util/responsible.ts";
+import { GitProxy } from "../features/integrations/github/git-proxy.ts";
+import { GithubIntegration } from "../features/integrations/github/github-integration.ts";
+import { GithubRepositories } from "../features/integrations/github/github-repositories.ts";
+import { SessionBranches } from "../features/integrations/github/session-branches.ts";
+import { IntegrationStore } from "../features/integrations/integration-store.ts";
+import { IntegrationsService } from "../features/integrations/integrations-service.ts";
 import type { Core } from "./core.ts";
 import type { SessionParts } from "./session-parts.ts";
 

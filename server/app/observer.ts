@@ -1,11 +1,11 @@
-import type { Committed } from "../../log/event-log.ts";
-import type { RequestOutcome } from "../api/http-server.ts";
-import type { Logger } from "../observability/logger.ts";
-import type { Metrics } from "../observability/metrics.ts";
-import type { Tracing } from "../observability/tracing.ts";
-import type { MessageOutcome } from "../pipeline/message-pipeline.ts";
+import type { Committed } from "../../packages/event-log/event-log.ts";
+import type { Logger } from "../core/observability/logger.ts";
+import type { Metrics } from "../core/observability/metrics.ts";
+import type { Tracing } from "../core/observability/tracing.ts";
+import type { FaultListener } from "../core/storage/thread-client.ts";
 import type { SessionRecord } from "../sessions/session-record.ts";
-import type { FaultListener } from "../storage/thread-client.ts";
+import type { MessageOutcome } from "../transports/pipeline/message-pipeline.ts";
+import type { RequestOutcome } from "../transports/rest/http-server.ts";
 
 /** Receives the reports of every part of the gateway, and passes them on to metrics, traces and the log. */
 export interface Observer {

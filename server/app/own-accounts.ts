@@ -1,10 +1,10 @@
-import type { SignedInPerson } from "../../identity/protocol.ts";
-import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
-import { FIRST_TENANT, Operators } from "../identity/operators.ts";
-import { startIdentity } from "../identity/start-identity.ts";
-import { OperatorInvitations } from "../platform/operator-invitations.ts";
-import { storeOperatorEmail } from "../platform/operator-store.ts";
-import { predefinedGrant } from "../request/role-grant.ts";
+import { OperatorInvitations } from "../core/platform/operator-invitations.ts";
+import { storeOperatorEmail } from "../core/platform/operator-store.ts";
+import { predefinedGrant } from "../core/request/role-grant.ts";
+import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
+import { FIRST_TENANT, Operators } from "../identity/builtin/operators.ts";
+import { startIdentity } from "../identity/builtin/start-identity.ts";
+import type { SignedInPerson } from "../identity/provider/protocol.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";

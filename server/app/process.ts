@@ -3,15 +3,15 @@ import type { AgentsFile, RoomsFile } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { ASSISTANT, assistantFor } from "../agents/default-assistant.ts";
 import type { Podium } from "../agents/podium/podium.ts";
-import { type Config, ConfigError } from "../config/environment.ts";
-import { ALONE, type Gateways } from "../foundation/gateways.ts";
-import { ownVersion } from "../foundation/own-version.ts";
-import type { BuiltinIdentity } from "../identity/builtin-identity.ts";
-import { createLogger, type Logger, standardOutputAnd } from "../observability/logger.ts";
-import { Metrics } from "../observability/metrics.ts";
-import type { Telemetry } from "../observability/otlp.ts";
-import { NO_TRACING } from "../observability/tracing.ts";
-import { devVerifier, type TokenVerifier } from "../people/auth/authenticator.ts";
+import { type Config, ConfigError } from "../core/config/environment.ts";
+import { createLogger, type Logger, standardOutputAnd } from "../core/observability/logger.ts";
+import { Metrics } from "../core/observability/metrics.ts";
+import type { Telemetry } from "../core/observability/otlp.ts";
+import { NO_TRACING } from "../core/observability/tracing.ts";
+import { ALONE, type Gateways } from "../core/util/gateways.ts";
+import { ownVersion } from "../core/util/own-version.ts";
+import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
+import { devVerifier, type TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { type App, startApp } from "./app.ts";
 import { type Bootstrap, EXIT_FAILURE, orExit } from "./bootstrap.ts";
 import { recordProcess } from "./gateway-process.ts";
@@ -74,7 +74,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
 }
 
 async function configuredRooms({ roomsFile }: Config): Promise<RoomsFile> {
-  return roomsFile === null ? {} : (await import("../rooms/rooms-file.ts")).readRoomsFile(roomsFile);
+  return roomsFile === null ? {} : (await import("../features/rooms/rooms-file.ts")).readRoomsFile(roomsFile);
 }
 
 async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | null> {
@@ -110,7 +110,7 @@ async function identityFor(
   log: Logger,
 ): Promise<BuiltinIdentity | null> {
   if (builtinIdentity === null) return null;
-  const { BuiltinIdentity } = await import("../identity/builtin-identity.ts");
+  const { BuiltinIdentity } = await import("../identity/builtin/builtin-identity.ts");
   const { filesDir = dataDir, databaseUrl = null } = cluster ?? {};
   return BuiltinIdentity.open({ config: builtinIdentity, filesDir, databaseUrl, gateways, log, now: Date.now });
 }
@@ -118,14 +118,14 @@ async function identityFor(
 async function verifierFor(config: Config, gateways: Gateways, log: Logger): Promise<TokenVerifier> {
   const { authUrl, devMode } = config;
   if (devMode || authUrl === null) return devVerifier;
-  const { openTokenVerifier } = await import("../people/auth/token-verifier.ts");
+  const { openTokenVerifier } = await import("../identity/people/auth/token-verifier.ts");
   const dataDir = config.cluster?.filesDir ?? config.dataDir;
   return openTokenVerifier({ issuer: authUrl, config, dataDir, gateways, log, isPrepared: true, now: Date.now });
 }
 
 async function telemetryFor({ otlp, serviceName }: Config, version: string, metrics: Metrics): Promise<Telemetry> {
   if (otlp === null) return { tracing: NO_TRACING };
-  const { openOtlp } = await import("../observability/otlp.ts");
+  const { openOtlp } = await import("../core/observability/otlp.ts");
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 

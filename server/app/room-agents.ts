@@ -1,6 +1,6 @@
-import { AgentStore } from "../rooms/agents/agent-store.ts";
-import { answerJob } from "../rooms/agents/answer-job.ts";
-import { RoomAgents } from "../rooms/agents/room-agents.ts";
+import { AgentStore } from "../features/rooms/agents/agent-store.ts";
+import { answerJob } from "../features/rooms/agents/answer-job.ts";
+import { RoomAgents } from "../features/rooms/agents/room-agents.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";

@@ -1,8 +1,8 @@
 import type { Cluster } from "../cluster/cluster.ts";
-import type { ConfigStore } from "../configuration/config-store.ts";
-import type { MemberDirectory } from "../people/members/member-directory.ts";
-import { RoomDirectory, type SharedRooms } from "../rooms/room-directory.ts";
-import { GUEST } from "../rooms/room-user.ts";
+import { RoomDirectory, type SharedRooms } from "../features/rooms/room-directory.ts";
+import { GUEST } from "../features/rooms/room-user.ts";
+import type { ConfigStore } from "../features/settings/config-store.ts";
+import type { MemberDirectory } from "../identity/people/members/member-directory.ts";
 import type { Core } from "./core.ts";
 import type { SessionParts } from "./session-parts.ts";
 

@@ -1,9 +1,10 @@
 import { serializeError, serializeTurnQueued } from "../../generated/gateway/serializers.ts";
-import { EventLog } from "../../log/event-log.ts";
-import { LogBroadcaster } from "../../log/log-broadcaster.ts";
-import { textFrame } from "../../log/text-frame.ts";
+import { EventLog } from "../../packages/event-log/event-log.ts";
+import { LogBroadcaster } from "../../packages/event-log/log-broadcaster.ts";
+import { textFrame } from "../../packages/event-log/text-frame.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
+import { Uploads } from "../files/uploads/uploads.ts";
 import { ActivityFeed } from "../sessions/activity/activity-feed.ts";
 import { Provisions } from "../sessions/agent/provisions.ts";
 import { AgentHosts } from "../sessions/hosting/agent-hosts.ts";
@@ -12,7 +13,6 @@ import { OwnerCalls } from "../sessions/owners/owner-calls.ts";
 import { SessionDirectory } from "../sessions/session-directory.ts";
 import { SessionList } from "../sessions/session-list.ts";
 import { SessionRecords } from "../sessions/session-records.ts";
-import { Uploads } from "../uploads/uploads.ts";
 import type { Core } from "./core.ts";
 
 /** The sessions of all tenants, with what their turns write to and are charged by. */

@@ -1,6 +1,6 @@
-import { RoomTransfer } from "../rooms/room-transfer.ts";
-import { TransferJobs } from "../transfer/transfer-jobs.ts";
-import { ExportsOperations, ImportsOperations } from "../transfer/transfers-operations.ts";
+import { TransferJobs } from "../features/import-export/transfer-jobs.ts";
+import { ExportsOperations, ImportsOperations } from "../features/import-export/transfers-operations.ts";
+import { RoomTransfer } from "../features/rooms/room-transfer.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";
@@ -19,7 +19,7 @@ export function createTransfers(
 ): Transfers {
   const sessionStore = async () =>
     cluster === null
-      ? new (await import("../transfer/session-store.ts")).LocalSessionStore(storage)
+      ? new (await import("../features/import-export/session-store.ts")).LocalSessionStore(storage)
       : new (await import("../cluster/tenants/shared-session-store.ts")).SharedSessionStore(storage.layout, cluster.logs);
   const services = {
     ...stores,

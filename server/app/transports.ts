@@ -1,33 +1,33 @@
 import type { Operations } from "../../generated/gateway/operations.ts";
 import { SOCKETS } from "../../generated/gateway/sockets.ts";
-import { isSocketIoPath } from "../../rooms/src/socket-io/path.ts";
-import type { AcpGateway, AcpGatewayOptions } from "../acp/acp-gateway.ts";
-import { AcpHttpBinding } from "../acp/transport/http-binding.ts";
-import { AcpOnDemand } from "../acp/transport/on-demand.ts";
-import { AcpWebSocketBinding } from "../acp/transport/websocket-binding.ts";
-import { createHttpServer } from "../api/http-server.ts";
-import { Idempotency } from "../api/idempotency.ts";
-import { OperationPipeline } from "../api/operation-pipeline.ts";
-import { RequestLimits } from "../api/request-limits.ts";
-import { TenantLimits } from "../api/tenant-limits.ts";
+import { isSocketIoPath } from "../../packages/rooms/src/socket-io/path.ts";
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
-import type { HttpListener } from "../http/http-listener.ts";
-import { OriginPolicy } from "../http/origin-policy.ts";
-import { ReverseProxies } from "../http/reverse-proxies.ts";
-import { signInWith } from "../people/auth/sign-in.ts";
-import { Lifecycle } from "../pipeline/lifecycle.ts";
-import { MessagePipeline } from "../pipeline/message-pipeline.ts";
+import { SKILL_FORM } from "../features/skills/uploaded-skill.ts";
+import { receiveForm } from "../files/uploads/form-receiver.ts";
+import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/event-streams.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
-import { SKILL_FORM } from "../skills/uploaded-skill.ts";
-import { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
-import { receiveForm } from "../uploads/form-receiver.ts";
-import { Admission } from "../websocket/admission.ts";
-import { Heartbeat } from "../websocket/heartbeat.ts";
-import { UpgradeGuard } from "../websocket/upgrade-guard.ts";
-import { pathOf, refuseUnknownPath } from "../websocket/upgrade-path.ts";
-import { GatewayWebSocketServer } from "../websocket/websocket-server.ts";
+import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gateway.ts";
+import { AcpHttpBinding } from "../transports/acp/transport/http-binding.ts";
+import { AcpOnDemand } from "../transports/acp/transport/on-demand.ts";
+import { AcpWebSocketBinding } from "../transports/acp/transport/websocket-binding.ts";
+import type { HttpListener } from "../transports/http/http-listener.ts";
+import { OriginPolicy } from "../transports/http/origin-policy.ts";
+import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
+import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
+import { MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
+import { createHttpServer } from "../transports/rest/http-server.ts";
+import { Idempotency } from "../transports/rest/idempotency.ts";
+import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
+import { RequestLimits } from "../transports/rest/request-limits.ts";
+import { TenantLimits } from "../transports/rest/tenant-limits.ts";
+import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts";
+import { Admission } from "../transports/websocket/admission.ts";
+import { Heartbeat } from "../transports/websocket/heartbeat.ts";
+import { UpgradeGuard } from "../transports/websocket/upgrade-guard.ts";
+import { pathOf, refuseUnknownPath } from "../transports/websocket/upgrade-path.ts";
+import { GatewayWebSocketServer } from "../transports/websocket/websocket-server.ts";
 import type { Core } from "./core.ts";
 import { createMessageHandlers } from "./handlers.ts";
 import type { Services } from "./services.ts";
@@ -68,7 +68,7 @@ export async function createTransports(
   const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, log });
   const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
-    const { AcpGateway } = await import("../acp/acp-gateway.ts");
+    const { AcpGateway } = await import("../transports/acp/acp-gateway.ts");
     return new AcpGateway({
       sessions,
       directory,

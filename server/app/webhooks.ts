@@ -1,14 +1,14 @@
-import type { JobRunner } from "../jobs/job-runner.ts";
-import type { JournalReaders } from "../jobs/journal-readers.ts";
-import { JournalReader } from "../journal/journal-reader.ts";
-import { permittedHost, restrictedRequest } from "../security/restricted-fetch.ts";
-import type { SealedSecrets } from "../security/sealed-secrets.ts";
-import { Deliveries } from "../webhooks/deliveries.ts";
-import { DeliveryStore } from "../webhooks/delivery-store.ts";
-import { EndpointClient } from "../webhooks/endpoint-client.ts";
-import { WebhookStore } from "../webhooks/webhook-store.ts";
-import { WebhooksOperations } from "../webhooks/webhooks-operations.ts";
-import { webhooksReader } from "../webhooks/webhooks-reader.ts";
+import type { JobRunner } from "../core/jobs/job-runner.ts";
+import type { JournalReaders } from "../core/jobs/journal-readers.ts";
+import { permittedHost, restrictedRequest } from "../core/security/restricted-fetch.ts";
+import type { SealedSecrets } from "../core/security/sealed-secrets.ts";
+import { JournalReader } from "../features/audit/journal-reader.ts";
+import { Deliveries } from "../features/webhooks/deliveries.ts";
+import { DeliveryStore } from "../features/webhooks/delivery-store.ts";
+import { EndpointClient } from "../features/webhooks/endpoint-client.ts";
+import { WebhookStore } from "../features/webhooks/webhook-store.ts";
+import { WebhooksOperations } from "../features/webhooks/webhooks-operations.ts";
+import { webhooksReader } from "../features/webhooks/webhooks-reader.ts";
 import type { Core } from "./core.ts";
 
 /** Creates the endpoints of webhooks, and what sends their deliveries. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { DrivenAgent } from "../agents/driven-agent.ts";
-import { startTestGateway, type TestGateway } from "../testing/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
 
 const TOKENS = { inputTokens: 1000, outputTokens: 100 };
 

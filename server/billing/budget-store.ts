@@ -1,6 +1,6 @@
 import type { Budget } from "../../generated/gateway/types.ts";
-import { journalEntry, type Origin } from "../storage/journal-entry.ts";
-import type { Storage } from "../storage/storage.ts";
+import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
+import type { Storage } from "../core/storage/storage.ts";
 
 /** The budget of a tenant with the version that its ETag is made of. */
 export interface StoredBudget {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Budget } from "../../generated/gateway/types.ts";
-import type { GatewayError } from "../request/gateway-error.ts";
+import type { GatewayError } from "../core/request/gateway-error.ts";
 import { checkBudget } from "./check-budget.ts";
 
 const DAY = { day: { hard: "5" } };

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Budget, SpendingLimit, SpendingLimits } from "../../generated/gateway/types.ts";
-import { GatewayError, invalidField } from "../request/gateway-error.ts";
+import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { ownLimits, PERIODS } from "./budget.ts";
 import { toMicros } from "./credits.ts";
 

@@ -1,9 +1,9 @@
 import type { AgentPricing, TurnUsage } from "../../generated/gateway/types.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import { heldWhere, releaseSession, releaseTurn } from "../storage/credit-entries.ts";
-import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
-import type { Statement } from "../storage/requests.ts";
-import type { Storage } from "../storage/storage.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import { heldWhere, releaseSession, releaseTurn } from "../core/storage/credit-entries.ts";
+import { BY_GATEWAY, journalEntry } from "../core/storage/journal-entry.ts";
+import type { Statement } from "../core/storage/requests.ts";
+import type { Storage } from "../core/storage/storage.ts";
 import { type AppliedLimit, limitsFor } from "./budget.ts";
 import type { BudgetStore } from "./budget-store.ts";
 import { fromMicros, toMicros, turnCost } from "./credits.ts";

@@ -1,5 +1,5 @@
 import type { AgentPricing, ModelUsage, TokenPricing, TurnUsage } from "../../generated/gateway/types.ts";
-import { fromScaled, toScaled } from "../foundation/decimal.ts";
+import { fromScaled, toScaled } from "../core/util/decimal.ts";
 
 /** Decimal places of a credit in the ledger. */
 const CREDIT_PLACES = 6;

@@ -1,5 +1,5 @@
-import { journalEntry, type Origin } from "../storage/journal-entry.ts";
-import type { Statement } from "../storage/requests.ts";
+import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
+import type { Statement } from "../core/storage/requests.ts";
 import { toMicros } from "./credits.ts";
 
 /** Credits to grant to a tenant. */

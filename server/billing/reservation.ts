@@ -1,4 +1,4 @@
-import type { Statement } from "../storage/requests.ts";
+import type { Statement } from "../core/storage/requests.ts";
 import type { AppliedLimit } from "./budget.ts";
 import type { ChargedTurn } from "./turn-charges.ts";
 

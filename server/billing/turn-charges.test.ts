@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { GatewayError } from "../request/gateway-error.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 import { toMicros, turnCost } from "./credits.ts";
 import { TurnCharges } from "./turn-charges.ts";
 

@@ -1,6 +1,6 @@
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { ErrorCode, ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
-import { GatewayError } from "../request/gateway-error.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 import { fromMicros, type TurnCost } from "./credits.ts";
 
 /** Share of the reserved credits that a turn may use before it reserves more. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** Starts a gateway without credits, with a session of an agent at which 1,000 output tokens cost a credit. */
 async function startPriced() {

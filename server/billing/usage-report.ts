@@ -1,6 +1,6 @@
 import type { UsageGroup, UsageItem } from "../../generated/gateway/types.ts";
-import type { SqlValue } from "../storage/requests.ts";
-import type { Storage } from "../storage/storage.ts";
+import type { SqlValue } from "../core/storage/requests.ts";
+import type { Storage } from "../core/storage/storage.ts";
 import { fromMicros } from "./credits.ts";
 
 export interface UsageQuery {

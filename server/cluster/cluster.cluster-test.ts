@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { SECTION, type SectionKind } from "../../log/journal-format.ts";
-import { Elsewhere } from "../foundation/gateways.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import { BY_GATEWAY } from "../storage/journal-entry.ts";
-import { temporaryFolder } from "../testing/temporary-folder.ts";
+import { SECTION, type SectionKind } from "../../packages/event-log/journal-format.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
+import { Elsewhere } from "../core/util/gateways.ts";
+import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { type ClusterGateway, startTestCluster } from "./testing/test-cluster.ts";
 
 const sessionOf = async (gateway: ClusterGateway, id: string) => {

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { StorageError } from "../../log/storage-error.ts";
-import { nullIfMissing } from "../workspace/workspace-path.ts";
+import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { Query } from "./database/database.ts";
 
 /** File in the shared folder with the ID of its cluster. */

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { createLogger } from "../observability/logger.ts";
-import { toGatewayError } from "../request/report-error.ts";
+import { createLogger } from "../core/observability/logger.ts";
+import { toGatewayError } from "../core/request/report-error.ts";
 import { startCuttingProxy } from "./testing/cutting-proxy.ts";
 import { startTestCluster } from "./testing/test-cluster.ts";
 

@@ -1,7 +1,7 @@
-import type { DatabaseName } from "../storage/database-pool.ts";
-import type { JournalPosition } from "../storage/journal.ts";
-import type { OpenDatabase } from "../storage/open-database.ts";
-import type { Change, JournalScope, SqlValue, WriterCalls } from "../storage/requests.ts";
+import type { DatabaseName } from "../core/storage/database-pool.ts";
+import type { JournalPosition } from "../core/storage/journal.ts";
+import type { OpenDatabase } from "../core/storage/open-database.ts";
+import type { Change, JournalScope, SqlValue, WriterCalls } from "../core/storage/requests.ts";
 
 /** The files of this gateway, without PostgreSQL. */
 export interface LocalCopy {

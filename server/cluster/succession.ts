@@ -1,10 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterConfig } from "../config/cluster.ts";
-import type { Claim } from "../foundation/gateways.ts";
+import type { ClusterConfig } from "../core/config/cluster.ts";
+import type { Claim } from "../core/util/gateways.ts";
+import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { HostLink } from "../sessions/hosting/host-link.ts";
 import { HostSockets } from "../sessions/hosting/host-sockets.ts";
-import { nullIfMissing } from "../workspace/workspace-path.ts";
 import type { Query } from "./database/database.ts";
 import { GuardedHosts } from "./guard/guarded-hosts.ts";
 import { hostMarker, killProcessesOf } from "./guard/guarded-processes.ts";

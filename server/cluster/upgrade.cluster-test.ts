@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
-import { OWN_SCHEMA } from "../storage/database-pool.ts";
-import { ADA, apiOf } from "../tenants/testing/test-tenants.ts";
+import { OWN_SCHEMA } from "../core/storage/database-pool.ts";
+import { ADA, apiOf } from "../features/tenants/testing/test-tenants.ts";
 import { migrateCopies } from "./changes/migrate-copies.ts";
 import { Database } from "./database/database.ts";
 import { MIGRATIONS, migrate } from "./database/schema.ts";

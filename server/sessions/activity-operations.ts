@@ -1,7 +1,7 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { SessionActivity } from "../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../request/cursor.ts";
-import { limitPageBytes } from "../request/limit-page-bytes.ts";
+import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
+import { limitPageBytes } from "../core/request/limit-page-bytes.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
 import type { SessionCall } from "./session-call.ts";

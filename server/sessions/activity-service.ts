@@ -1,8 +1,8 @@
 import type { ActivityHandlers, UnwatchSessionsReceived, WatchSessionsReceived } from "../../generated/gateway/handlers.ts";
 import { serializeError } from "../../generated/gateway/serializers.ts";
-import { textFrame } from "../../log/text-frame.ts";
-import type { Call } from "../request/call.ts";
-import { toGatewayError } from "../request/report-error.ts";
+import { textFrame } from "../../packages/event-log/text-frame.ts";
+import type { Call } from "../core/request/call.ts";
+import { toGatewayError } from "../core/request/report-error.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import type { ActivityReader } from "./log/broadcaster.ts";
 import type { SessionRuntime } from "./session-runtime.ts";

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { ScriptedAgents, type ScriptedTurn } from "../agents/testing/scripted-agents.ts";
-import { GatewayProcess } from "../testing/gateway-process.ts";
-import { SseClient } from "../testing/sse-client.ts";
-import { temporaryFolder } from "../testing/temporary-folder.ts";
-import { type EventOf, TestClient } from "../testing/test-client.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
+import { SseClient } from "../test/fixtures/sse-client.ts";
+import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
+import { type EventOf, TestClient } from "../test/fixtures/test-client.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 const ALLOW = { optionId: "yes", name: "Allow", kind: "allow_once" } as const;
 

@@ -1,4 +1,4 @@
-import { GatewayError } from "../request/gateway-error.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import { closingError } from "./closing-error.ts";
 import type { SessionLog } from "./log/session-log.ts";

@@ -1,6 +1,6 @@
 import type { Attachment, InlineAttachment, Media, UploadedFile } from "../../generated/gateway/types.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import type { AcceptedTurn, StoredAttachment } from "../storage/accepted-turn.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import type { AcceptedTurn, StoredAttachment } from "../core/storage/accepted-turn.ts";
 
 /** Maximum size of the attachments embedded in the event of a prompt, in base64 characters. Leaves room for the text of the prompt. */
 const INLINE_UNITS = 64 * 1024;

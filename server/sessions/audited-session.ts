@@ -1,5 +1,5 @@
-import { journalEntry, type Origin } from "../storage/journal-entry.ts";
-import type { Statement } from "../storage/requests.ts";
+import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
+import type { Statement } from "../core/storage/requests.ts";
 import type { SessionRecord } from "./session-record.ts";
 
 /** Returns the state of a session for the audit: of the texts that users wrote, it has only the length. */

@@ -1,4 +1,4 @@
-import { GatewayError } from "../request/gateway-error.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 import type { ClosingReason } from "./state/session-state.ts";
 
 /** Returns the error for a request that needs the agent of a session that is closing. Clients repeat it after `SHUTTING_DOWN`. */

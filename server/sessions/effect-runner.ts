@@ -1,6 +1,6 @@
 import type { TurnCharges } from "../billing/turn-charges.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import type { AcceptedTurn } from "../storage/accepted-turn.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import type { AgentDriverOptions } from "./agent/agent-driver.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";

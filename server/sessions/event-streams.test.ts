@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { modelValidator } from "../../spec/test/reference-validators.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import { SseClient, type SseEvent } from "../testing/sse-client.ts";
-import type { TestClient } from "../testing/test-client.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import { SseClient, type SseEvent } from "../test/fixtures/sse-client.ts";
+import type { TestClient } from "../test/fixtures/test-client.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** A session with a completed turn, and functions for opening streams of it. */
 async function withHistory() {

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { serializeError, serializeServerShutdown, serializeStateSnapshot } from "../../generated/gateway/serializers.ts";
-import { type EventSource, planReplay, Replay } from "../../log/replay.ts";
-import type { HttpContext } from "../request/call.ts";
-import { toGatewayError } from "../request/report-error.ts";
+import { type EventSource, planReplay, Replay } from "../../packages/event-log/replay.ts";
+import type { HttpContext } from "../core/request/call.ts";
+import { toGatewayError } from "../core/request/report-error.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import { EventStream, sse } from "./event-stream.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";

@@ -1,5 +1,5 @@
 import type * as rest from "../../generated/gateway/operations.ts";
-import { omitUndefined } from "../foundation/omit-undefined.ts";
+import { omitUndefined } from "../core/util/omit-undefined.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { TurnsService } from "./turns-service.ts";
 

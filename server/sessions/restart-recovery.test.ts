@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
-import { BY_GATEWAY } from "../storage/journal-entry.ts";
-import { storedEvents } from "../storage/testing/test-storage.ts";
+import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
+import { storedEvents } from "../core/storage/testing/test-storage.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { SessionList } from "./session-list.ts";
 import { insertSession, newRecord } from "./session-record.ts";

@@ -1,8 +1,8 @@
 import type { SessionStatus } from "../../generated/gateway/types.ts";
-import { Elsewhere } from "../foundation/gateways.ts";
-import type { TenantGate } from "../platform/tenant-gate.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import type { Storage } from "../storage/storage.ts";
+import type { TenantGate } from "../core/platform/tenant-gate.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import type { Storage } from "../core/storage/storage.ts";
+import { Elsewhere } from "../core/util/gateways.ts";
 import { BackgroundRecovery } from "./background-recovery.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { SessionOwners } from "./session-owners.ts";

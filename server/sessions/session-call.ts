@@ -1,4 +1,4 @@
-import type { Call } from "../request/call.ts";
+import type { Call } from "../core/request/call.ts";
 import type { Subscriber } from "./log/broadcaster.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 

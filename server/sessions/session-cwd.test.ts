@@ -2,9 +2,9 @@ import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
-import { REGISTRY_MIGRATIONS } from "../storage/schema.ts";
-import { openTestStorage } from "../storage/testing/test-storage.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import { REGISTRY_MIGRATIONS } from "../core/storage/schema.ts";
+import { openTestStorage } from "../core/storage/testing/test-storage.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 import { fromRow, insertSession, newRecord, type SessionRow, toSession } from "./session-record.ts";
 
 const TENANT = "dev";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { closedTenant, type TenantGate } from "../platform/tenant-gate.ts";
-import { BY_GATEWAY } from "../storage/journal-entry.ts";
-import type { Statement } from "../storage/requests.ts";
+import { closedTenant, type TenantGate } from "../core/platform/tenant-gate.ts";
+import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
+import type { Statement } from "../core/storage/requests.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { RestartRecovery } from "./restart-recovery.ts";
 import { SessionBuilder, type SessionBuilderOptions } from "./session-builder.ts";

@@ -1,9 +1,9 @@
 import type { ListSessionsReceived } from "../../generated/gateway/handlers.ts";
 import type { Session } from "../../generated/gateway/types.ts";
-import { isDelayed } from "../../log/storage-error.ts";
-import { decodeCursor, encodeCursor } from "../request/cursor.ts";
-import { CONTAINS_WORDS, foldText } from "../storage/fold-text.ts";
-import type { Storage } from "../storage/storage.ts";
+import { isDelayed } from "../../packages/event-log/storage-error.ts";
+import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
+import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
+import type { Storage } from "../core/storage/storage.ts";
 import type { RemoteSessions } from "./remote-sessions.ts";
 import { hasIdleAgent } from "./restart-recovery.ts";
 import type { SessionDirectory } from "./session-directory.ts";

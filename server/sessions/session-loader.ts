@@ -1,8 +1,8 @@
 import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { PendingRequest } from "../../generated/gateway/types.ts";
-import type { EventLog } from "../../log/event-log.ts";
-import { BY_GATEWAY } from "../storage/journal-entry.ts";
-import { StagedRestore } from "../workspace/staged-restore.ts";
+import type { EventLog } from "../../packages/event-log/event-log.ts";
+import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
+import { StagedRestore } from "../files/workspace/staged-restore.ts";
 import type { Query } from "./history/history.ts";
 import { readOpenTurn } from "./history/read-open-turn.ts";
 import { readRunningTurn } from "./hosting/read-running-turn.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { EventLog } from "../../log/event-log.ts";
+import type { EventLog } from "../../packages/event-log/event-log.ts";
 import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 

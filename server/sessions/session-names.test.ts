@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
-import type { Reply } from "../agents/ensemble/testing/model-endpoint.ts";
-import { startEndpoint } from "../agents/ensemble/testing/start-endpoint.ts";
-import { startTestGateway, type TestGateway } from "../testing/test-gateway.ts";
+import type { Reply } from "../agents/model/testing/model-endpoint.ts";
+import { startEndpoint } from "../agents/model/testing/start-endpoint.ts";
+import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
 
 const nameOf = async (gateway: TestGateway, sessionId: string) =>
   ((await (await gateway.request("GET", `/api/v1/sessions/${sessionId}`)).json()) as { name: string }).name;

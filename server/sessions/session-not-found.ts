@@ -1,5 +1,5 @@
-import type { SessionRef } from "../request/call.ts";
-import { GatewayError } from "../request/gateway-error.ts";
+import type { SessionRef } from "../core/request/call.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 
 /** The error for a session that does not exist or belongs to another tenant. Both look the same to the client. */
 export function sessionNotFound(sessionId: string): GatewayError {

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Cost, Session, SessionRepository, SessionStatus } from "../../generated/gateway/types.ts";
-import type { SqlValue, Statement } from "../storage/requests.ts";
+import type { SqlValue, Statement } from "../core/storage/requests.ts";
 
 /** A session's row in its tenant's registry. */
 export interface SessionRecord {

@@ -1,4 +1,4 @@
-import type { Storage } from "../storage/storage.ts";
+import type { Storage } from "../core/storage/storage.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { fromRow, type SessionRecord, type SessionRow } from "./session-record.ts";

@@ -1,9 +1,9 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Session } from "../../generated/gateway/types.ts";
-import { omitUndefined } from "../foundation/omit-undefined.ts";
-import { decodeCursor, encodeCursor } from "../request/cursor.ts";
-import { checkIfMatch, etagOf, isConditional } from "../request/etag.ts";
-import type { Layout } from "../storage/layout.ts";
+import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
+import { checkIfMatch, etagOf, isConditional } from "../core/request/etag.ts";
+import type { Layout } from "../core/storage/layout.ts";
+import { omitUndefined } from "../core/util/omit-undefined.ts";
 import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
 import { exportJsonLines, exportMarkdown } from "./history/export.ts";
 import type { HistoryService } from "./history/history-service.ts";

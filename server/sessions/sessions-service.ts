@@ -15,15 +15,15 @@ import {
   serializeSessionUpdated,
 } from "../../generated/gateway/serializers.ts";
 import type { Session, SessionRepository } from "../../generated/gateway/types.ts";
-import { StorageError } from "../../log/storage-error.ts";
-import { textFrame } from "../../log/text-frame.ts";
+import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
-import type { FirstTurn } from "../agents/ensemble/session-title.ts";
-import { SerialQueue } from "../foundation/serial-queue.ts";
-import { GatewayError, invalidField } from "../request/gateway-error.ts";
-import { BY_GATEWAY } from "../storage/journal-entry.ts";
-import type { Statement } from "../storage/requests.ts";
-import type { Storage } from "../storage/storage.ts";
+import type { FirstTurn } from "../agents/model/session-title.ts";
+import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
+import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
+import type { Statement } from "../core/storage/requests.ts";
+import type { Storage } from "../core/storage/storage.ts";
+import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import { changeEntry, creationEntry } from "./audited-session.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";

@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import type { TestClient } from "../testing/test-client.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import type { TestClient } from "../test/fixtures/test-client.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents, scriptedSettings } from "../agents/testing/scripted-agents.ts";
-import { DEVELOPER } from "../people/auth/authenticator.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 const COMMANDS = [{ name: "review", description: "Reviews the latest changes." }];
 

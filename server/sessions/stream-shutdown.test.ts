@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
-import { EventLog } from "../../log/event-log.ts";
+import { EventLog } from "../../packages/event-log/event-log.ts";
 import { exampleObject } from "../../spec/test/example-files.ts";
-import { createLogger } from "../observability/logger.ts";
+import { createLogger } from "../core/observability/logger.ts";
 import { EventStreams } from "./event-streams.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { SessionLog } from "./log/session-log.ts";

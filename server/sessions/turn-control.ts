@@ -1,7 +1,7 @@
 import type { TurnHost } from "../agents/runtime/turn-host.ts";
 import type { RequestAnswer } from "../agents/runtime/turn-outcome.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import { type Keep, keepNothing } from "../storage/kept-answer.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import { type Keep, keepNothing } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";

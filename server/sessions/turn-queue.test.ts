@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import { DEVELOPER } from "../people/auth/authenticator.ts";
-import { GatewayProcess } from "../testing/gateway-process.ts";
-import { temporaryFolder } from "../testing/temporary-folder.ts";
-import { TestClient } from "../testing/test-client.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
+import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
+import { TestClient } from "../test/fixtures/test-client.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** A session with a running turn, and turns `a`, `b` and `c` in its queue, which two clients have joined. */
 async function start(dataDir?: string) {

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { QueuedTurn } from "../../generated/gateway/types.ts";
 import { jsonBytes } from "../../generated/runtime/validation.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import type { AcceptedTurn } from "../storage/accepted-turn.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { TurnChange } from "./state/queue-steps.ts";
 import type { Input } from "./state/session-machine.ts";

@@ -7,10 +7,10 @@ import type {
   TurnsHandlers,
   WithdrawTurnReceived,
 } from "../../generated/gateway/handlers.ts";
-import { omitUndefined } from "../foundation/omit-undefined.ts";
-import { canonicalId } from "../request/authorize.ts";
-import { GatewayError } from "../request/gateway-error.ts";
-import type { Keep } from "../storage/kept-answer.ts";
+import { canonicalId } from "../core/request/authorize.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
+import type { Keep } from "../core/storage/kept-answer.ts";
+import { omitUndefined } from "../core/util/omit-undefined.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionsService } from "./sessions-service.ts";
 import type { AcceptedReply } from "./turn-intake.ts";

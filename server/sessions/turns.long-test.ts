@@ -3,8 +3,8 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import { SESSION_STATUS_MOVES } from "../../generated/gateway/state-machines.ts";
 import type { DurableEvent } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import type { TestClient } from "../testing/test-client.ts";
-import { startTestGateway } from "../testing/test-gateway.ts";
+import type { TestClient } from "../test/fixtures/test-client.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** A gateway with the agent `scripted`, which the test controls, and a client that has joined a session. */
 async function joined() {

@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { DurableEvent, Media, Session, TurnStarted, Upload } from "../../generated/gateway/types.ts";
-import { OfficialClient } from "../acp/testing/official-client.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import { startTestGateway, type TestGateway } from "../testing/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
+import { OfficialClient } from "../transports/acp/testing/official-client.ts";
 
 const LARGE = Buffer.alloc(200_000, 0xff);
 

@@ -138,12 +138,12 @@ const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
 /** Programs of the gateway by the first word of their commands, which take over the process after the arguments are checked. */
 const PROGRAMS: Readonly<Record<string, string>> = {
   start: "server/main",
-  doctor: "server/app/doctor/main",
-  drain: "server/app/drain/main",
-  cluster: "server/app/cluster-move/main",
-  restart: "server/app/restart/main",
-  "agent-host": "server/app/agent-host/main",
-  operator: "server/app/operator/main",
+  doctor: "server/app/commands/doctor/main",
+  drain: "server/app/commands/drain/main",
+  cluster: "server/app/commands/cluster-move/main",
+  restart: "server/app/commands/restart/main",
+  "agent-host": "server/app/commands/agent-host/main",
+  operator: "server/app/commands/operator/main",
 };
 
 /** The program that `diminuendo.js` runs next; null if the command is done. */

@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../../server/testing/temporary-folder.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { answer, startWaitingTurn } from "../../../server/gateways/testing/waiting-turn.ts";
-import { GatewayProcess } from "../../../server/testing/gateway-process.ts";
-import { temporaryFolder } from "../../../server/testing/temporary-folder.ts";
-import { TestClient } from "../../../server/testing/test-client.ts";
+import { answer, startWaitingTurn } from "../../../server/features/gateways/testing/waiting-turn.ts";
+import { GatewayProcess } from "../../../server/test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
+import { TestClient } from "../../../server/test/fixtures/test-client.ts";
 import { gatewaysNamed } from "../gateway-names.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { storeJob } from "../../../server/testing/stored-job.ts";
+import { storeJob } from "../../../server/test/fixtures/stored-job.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, onTestFinished, test } from "vitest";
-import { IdentityGateway } from "../../../server/testing/identity-gateway.ts";
+import { IdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 test("login waits until the person has allowed it; other commands then need no token, until logout", async () => {

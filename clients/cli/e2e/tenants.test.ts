@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 async function stage() {

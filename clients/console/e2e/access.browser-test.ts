@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PASSWORD, type Person, shareIdentityGateway } from "../../../server/testing/identity-gateway.ts";
+import { PASSWORD, type Person, shareIdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
 import { shareBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { type ConsolePage, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { IdentityGateway, PASSWORD } from "../../../server/testing/identity-gateway.ts";
+import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identity-gateway.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { addAuthenticator, DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 

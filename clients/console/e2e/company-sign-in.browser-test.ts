@@ -1,10 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Page } from "../../../server/e2e/docs/page.ts";
-import { CLIENT, CompanyProvider } from "../../../server/testing/company-provider.ts";
-import { IdentityGateway } from "../../../server/testing/identity-gateway.ts";
-import { operator } from "../../../server/testing/operator-command.ts";
+import { Page } from "../../../server/test/docs/page.ts";
+import { CLIENT, CompanyProvider } from "../../../server/test/fixtures/company-provider.ts";
+import { IdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
+import { operator } from "../../../server/test/fixtures/operator-command.ts";
 import { CommandProcess } from "../../cli/testing/command-process.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { IdentityGateway, PASSWORD, Person } from "../../../server/testing/identity-gateway.ts";
+import { IdentityGateway, PASSWORD, Person } from "../../../server/test/fixtures/identity-gateway.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
 

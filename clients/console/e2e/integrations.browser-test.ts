@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { MockSlack } from "../../../server/integrations/slack/testing/mock-slack.ts";
-import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { MockSlack } from "../../../server/features/integrations/slack/testing/mock-slack.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { shareBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";

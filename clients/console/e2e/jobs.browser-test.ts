@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changeJob, storeJob } from "../../../server/testing/stored-job.ts";
+import { changeJob, storeJob } from "../../../server/test/fixtures/stored-job.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findings } from "./accessibility.ts";

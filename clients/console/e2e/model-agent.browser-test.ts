@@ -1,8 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type Step, startModelEndpoint } from "../../../server/agents/ensemble/testing/model-endpoint.ts";
-import { temporaryFolder } from "../../../server/testing/temporary-folder.ts";
+import { type Step, startModelEndpoint } from "../../../server/agents/model/testing/model-endpoint.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { shareBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findings } from "./accessibility.ts";

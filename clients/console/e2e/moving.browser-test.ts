@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/testing/test-gateway.ts";
-import { entriesOf } from "../../../server/transfer/testing/archives.ts";
-import { CLAUDE } from "../../../server/transfer/testing/conversations.ts";
+import { entriesOf } from "../../../server/features/import-export/testing/archives.ts";
+import { CLAUDE } from "../../../server/features/import-export/testing/conversations.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { shareBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";

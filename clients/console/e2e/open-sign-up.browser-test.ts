@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { IdentityGateway, PASSWORD } from "../../../server/testing/identity-gateway.ts";
-import { startMailServer } from "../../../server/testing/mail-server.ts";
+import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identity-gateway.ts";
+import { startMailServer } from "../../../server/test/fixtures/mail-server.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 

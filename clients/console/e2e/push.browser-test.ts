@@ -1,6 +1,6 @@
 import type { CDPSession, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { type ReceivedPush, TestPushService } from "../../../server/notifications/testing/push-service.ts";
+import { type ReceivedPush, TestPushService } from "../../../server/features/notifications/testing/push-service.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { GITHUB_TOKEN, MockGithub } from "../../../server/testing/mock-github.ts";
-import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { GITHUB_TOKEN, MockGithub } from "../../../server/test/fixtures/mock-github.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { shareBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { shareBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";

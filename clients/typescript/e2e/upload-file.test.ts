@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/testing/test-gateway.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { RestClient } from "../src/index.ts";
 import { all } from "../src/testing/test-client.ts";
 

@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { EventLog } from "../../../log/event-log.ts";
+import { EventLog } from "../../../packages/event-log/event-log.ts";
 import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { openCluster } from "../../../server/cluster/open-cluster.ts";
-import { type ClusterConfig, readCluster } from "../../../server/config/cluster.ts";
-import { createLogger } from "../../../server/observability/logger.ts";
+import { type ClusterConfig, readCluster } from "../../../server/core/config/cluster.ts";
+import { createLogger } from "../../../server/core/observability/logger.ts";
 import { SessionLog } from "../../../server/sessions/log/session-log.ts";
 import { insertSession, newRecord } from "../../../server/sessions/session-record.ts";
 import { Postgres } from "../../cluster/postgres.ts";

@@ -4,11 +4,11 @@ import type { DrivenAgent } from "../../../server/agents/driven-agent.ts";
 import type { AgentContext, AgentInstance, AgentRuntime, TurnInput, TurnOutput } from "../../../server/agents/runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../../../server/agents/runtime/turn-outcome.ts";
 import { startApp } from "../../../server/app/app.ts";
-import { readConfig } from "../../../server/config/environment.ts";
-import { HttpListener } from "../../../server/http/http-listener.ts";
-import { createLogger } from "../../../server/observability/logger.ts";
-import { NO_TRACING } from "../../../server/observability/tracing.ts";
-import { devVerifier } from "../../../server/people/auth/authenticator.ts";
+import { readConfig } from "../../../server/core/config/environment.ts";
+import { createLogger } from "../../../server/core/observability/logger.ts";
+import { NO_TRACING } from "../../../server/core/observability/tracing.ts";
+import { devVerifier } from "../../../server/identity/people/auth/authenticator.ts";
+import { HttpListener } from "../../../server/transports/http/http-listener.ts";
 import { WritingAgent } from "./writing-agent.ts";
 
 /*

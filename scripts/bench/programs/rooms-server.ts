@@ -50,7 +50,7 @@ function plainSocketIo(): Publish {
 }
 
 async function embeddedRooms(): Promise<Publish> {
-  const { createDialogue, defineEvent } = await import("../../../rooms/src/index.ts");
+  const { createDialogue, defineEvent } = await import("../../../packages/rooms/src/index.ts");
   const room = { name: "Room", events: [defineEvent("message")] };
   const rooms = Object.fromEntries(Array.from({ length: Number(count) }, (_, index) => [`room-${index}`, room]));
   const dialogue = createDialogue({ server: http, rooms, ...(kind !== "memory" && { folder: kind }) });

@@ -4,7 +4,7 @@ import { LineSplitter } from "../../../server/agents/acp/line-splitter.ts";
 import { classify } from "../../../server/agents/acp/rpc-message.ts";
 import { UsageMeter } from "../../../server/agents/acp/usage-meter.ts";
 import type { AgentEvent } from "../../../server/agents/runtime/agent-runtime.ts";
-import { isRecord } from "../../../server/foundation/is-record.ts";
+import { isRecord } from "../../../server/core/util/is-record.ts";
 import { TurnWriter } from "../../../server/sessions/agent/turn-writer.ts";
 import { report } from "../result.ts";
 import { SAMPLE_UPDATES } from "../sample-updates.ts";

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { EventLog } from "../../../log/event-log.ts";
+import { EventLog } from "../../../packages/event-log/event-log.ts";
+import { Storage } from "../../../server/core/storage/storage.ts";
 import { SessionLog } from "../../../server/sessions/log/session-log.ts";
 import { insertSession, newRecord } from "../../../server/sessions/session-record.ts";
-import { Storage } from "../../../server/storage/storage.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 

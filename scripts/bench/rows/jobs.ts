@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { addJob } from "../../../server/jobs/add-job.ts";
-import { JobRunner } from "../../../server/jobs/job-runner.ts";
-import { BY_GATEWAY, journalEntry } from "../../../server/storage/journal-entry.ts";
-import type { Statement } from "../../../server/storage/requests.ts";
-import { Storage } from "../../../server/storage/storage.ts";
+import { addJob } from "../../../server/core/jobs/add-job.ts";
+import { JobRunner } from "../../../server/core/jobs/job-runner.ts";
+import { BY_GATEWAY, journalEntry } from "../../../server/core/storage/journal-entry.ts";
+import type { Statement } from "../../../server/core/storage/requests.ts";
+import { Storage } from "../../../server/core/storage/storage.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 

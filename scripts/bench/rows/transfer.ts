@@ -5,9 +5,14 @@ import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { Export, Import } from "../../../generated/gateway/types.ts";
-import { ARCHIVE_LIMITS, ARCHIVE_VERSION, MANIFEST, sessionEntries } from "../../../server/transfer/archive/archive-format.ts";
-import { linePieces } from "../../../server/transfer/archive/file-pieces.ts";
-import { ZipWriter } from "../../../server/transfer/archive/zip-writer.ts";
+import {
+  ARCHIVE_LIMITS,
+  ARCHIVE_VERSION,
+  MANIFEST,
+  sessionEntries,
+} from "../../../server/features/import-export/archive/archive-format.ts";
+import { linePieces } from "../../../server/features/import-export/archive/file-pieces.ts";
+import { ZipWriter } from "../../../server/features/import-export/archive/zip-writer.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { type GatewayProcess, startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";

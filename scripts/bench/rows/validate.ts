@@ -1,8 +1,8 @@
 import type { Handlers } from "../../../generated/gateway/handlers.ts";
 import { MESSAGES, type MessageType } from "../../../generated/gateway/messages.ts";
-import { decode } from "../../../server/pipeline/decode.ts";
-import { checkPermission } from "../../../server/request/authorize.ts";
-import { Member } from "../../../server/request/membership.ts";
+import { checkPermission } from "../../../server/core/request/authorize.ts";
+import { Member } from "../../../server/core/request/membership.ts";
+import { decode } from "../../../server/transports/pipeline/decode.ts";
 import { report } from "../result.ts";
 import { SAMPLE_MESSAGES } from "../sample-messages.ts";
 import { zodSchemas } from "../zod-schemas.ts";

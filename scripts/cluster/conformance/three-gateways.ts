@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { DECLARE_GONE } from "../../../server/cluster/membership/statements.ts";
-import { nullIfMissing } from "../../../server/workspace/workspace-path.ts";
+import { nullIfMissing } from "../../../server/files/workspace/workspace-path.ts";
 import { startBalancer } from "../balancer.ts";
 import { queryOnce } from "../postgres.ts";
 import { type Gateway, Replacement } from "./replacement.ts";
@@ -21,7 +21,7 @@ import { type Gateway, Replacement } from "./replacement.ts";
  * --replace FILE   replaces the gateways one by one, and appends a line for each to the file: its exit code, then its last output
  */
 
-const GATEWAY = fileURLToPath(new URL("../../../server/testing/serve-with-parent.js", import.meta.url));
+const GATEWAY = fileURLToPath(new URL("../../../server/test/fixtures/serve-with-parent.js", import.meta.url));
 const GATEWAYS = 3;
 /** Beginning of the names of data folders. */
 const DATA_PREFIX = "g-";

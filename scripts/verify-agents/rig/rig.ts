@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { DiminuendoClient, RestClient } from "../../../clients/typescript/src/index.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { GatewayProcess } from "../../../server/testing/gateway-process.ts";
+import { GatewayProcess } from "../../../server/test/fixtures/gateway-process.ts";
 import { API_KEY } from "../model/model-api.ts";
 import { ScriptedModel } from "../model/scripted-model.ts";
 import { AGENTS, type AgentName, type AgentSetup } from "./agents.ts";

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import type { AcpAgent, SessionStatus } from "../../../generated/gateway/types.ts";
-import type { TestClient } from "../../testing/test-client.ts";
-import { startTestGateway, type TestGateway } from "../../testing/test-gateway.ts";
+import type { TestClient } from "../../test/fixtures/test-client.ts";
+import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { isRunning, runningWith } from "../process/testing/processes.ts";
 import { checkLog } from "../testing/session-log.ts";

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type ClientConnection, type ContentBlock, methods } from "@agentclientprotocol/sdk";
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { safeMessage } from "../../security/error-message.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ProcessGroup } from "../process/process-group.ts";
 import { killStrays } from "../process/stray-processes.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { checkLog } from "../testing/session-log.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";

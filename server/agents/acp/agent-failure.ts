@@ -1,9 +1,9 @@
 import { basename } from "node:path";
 import { RequestError } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { truncate } from "../../security/error-message.ts";
-import { redactSecrets } from "../../security/secrets.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { redactSecrets } from "../../core/security/secrets.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { textField } from "./json-fields.ts";

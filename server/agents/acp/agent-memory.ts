@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
 import type { FormerCost } from "./cost-counter.ts";
 import { textField } from "./json-fields.ts";

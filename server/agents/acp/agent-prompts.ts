@@ -1,5 +1,5 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";

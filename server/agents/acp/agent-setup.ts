@@ -1,6 +1,6 @@
 import { methods } from "@agentclientprotocol/sdk";
 import type { SessionModes, SessionOption } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { Fields } from "./json-fields.ts";
 import { commandsOf, modesOf, optionsOf } from "./settings-mapper.ts";

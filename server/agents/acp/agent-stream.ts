@@ -1,7 +1,7 @@
 import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { wellFormedJson } from "../../../log/well-formed-json.ts";
+import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import { OutputThrottle } from "../process/output-throttle.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { AgentLog } from "./agent-log.ts";

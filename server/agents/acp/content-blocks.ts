@@ -1,5 +1,5 @@
 import type { ToolContent } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import { type Fields, objectsOf, textField } from "./json-fields.ts";
 import { mediaOf } from "./media.ts";
 import { relativeLocation } from "./workspace-location.ts";

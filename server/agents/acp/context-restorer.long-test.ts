@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { type AgentEvent, type AgentMemory, type MessageHistory, NO_PROVISIONS } from "../runtime/agent-runtime.ts";
 import { checkLog } from "../testing/session-log.ts";

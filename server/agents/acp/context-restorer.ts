@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { safeMessage } from "../../security/error-message.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../runtime/agent-runtime.ts";
 import type { SessionWriter, StoredSession } from "./agent-memory.ts";
 import type { OpenSession } from "./handshake.ts";

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { Layout } from "../../storage/layout.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
 

@@ -1,6 +1,6 @@
 import type { PlanEntry } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { truncate } from "../../security/error-message.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentPermission, TextDetail, TurnOutput } from "../runtime/agent-runtime.ts";
 import { textOfBlock } from "./content-blocks.ts";
 import { type Fields, objectsOf, textField } from "./json-fields.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { readTextFile, writeTextFile } from "./file-requests.ts";
 

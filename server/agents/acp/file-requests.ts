@@ -1,7 +1,7 @@
 import { type ReadTextFileRequest, type ReadTextFileResponse, RequestError, type WriteTextFileRequest } from "@agentclientprotocol/sdk";
-import { GatewayError } from "../../request/gateway-error.ts";
-import { readWorkspaceFile, writeWorkspaceFile } from "../../workspace/workspace.ts";
-import { relativeToWorkspace, resolveInside } from "../../workspace/workspace-path.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { readWorkspaceFile, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
 import { AgentError, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 

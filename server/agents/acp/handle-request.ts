@@ -1,5 +1,5 @@
 import { RequestError } from "@agentclientprotocol/sdk";
-import { GatewayError } from "../../request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 
 /** Runs the handler of an agent's request. Converts its errors to JSON-RPC errors. */

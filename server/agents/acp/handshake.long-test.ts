@@ -1,7 +1,7 @@
 import { mkdir, realpath, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { isRunning } from "../process/testing/processes.ts";
 import type { AgentMemory } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";

@@ -8,8 +8,8 @@ import {
   type PromptCapabilities,
   RequestError,
 } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../foundation/is-record.ts";
-import { ownVersion } from "../../foundation/own-version.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { ownVersion } from "../../core/util/own-version.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { agentErrorOf, asksForAuthentication } from "./agent-failure.ts";
 import { formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";

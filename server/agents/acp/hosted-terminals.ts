@@ -1,6 +1,6 @@
 import type { CreateTerminalRequest, CreateTerminalResponse, TerminalExitStatus, TerminalOutputResponse } from "@agentclientprotocol/sdk";
-import { splitText } from "../../wire/split-text.ts";
-import { relativeToWorkspace, resolveInside } from "../../workspace/workspace-path.ts";
+import { splitText } from "../../core/util/split-text.ts";
+import { relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
 import { MAX_OUTPUT_BYTES, MAX_TERMINALS, TooManyTerminalsError } from "../process/terminals.ts";
 import { AgentError, type TurnOutput } from "../runtime/agent-runtime.ts";
 import { nameHostTerminal } from "../runtime/host-terminal-id.ts";

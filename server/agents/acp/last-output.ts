@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import { redactPaths } from "../../security/paths.ts";
+import { redactPaths } from "../../core/security/paths.ts";
 
 /** Number of lines to keep. */
 const KEPT_LINES = 200;

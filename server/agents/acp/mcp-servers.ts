@@ -1,5 +1,5 @@
 import type { InitializeResponse, McpServer } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 
 /**

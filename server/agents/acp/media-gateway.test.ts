@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEvent, Media, Session, TurnStarted } from "../../../generated/gateway/types.ts";
-import { OfficialClient } from "../../acp/testing/official-client.ts";
-import { startTestGateway, type TestGateway } from "../../testing/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
 

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Media } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { truncate } from "../../security/error-message.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { type Fields, objectsOf, textField } from "./json-fields.ts";
 import { relativeLocation } from "./workspace-location.ts";

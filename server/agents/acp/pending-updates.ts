@@ -1,5 +1,5 @@
 import { type AnyMessage, methods } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 
 /** Updates that show activity of the agent. Others concern its settings or usage. */

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import type { TurnInput } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { promptContent } from "./prompt-content.ts";

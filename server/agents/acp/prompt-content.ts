@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import type { ContentBlock, PromptCapabilities } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
-import { nullIfMissing } from "../../workspace/workspace-path.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { AgentError, type LocalAttachment, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
 import { storeAttachment } from "../runtime/store-attachment.ts";
 

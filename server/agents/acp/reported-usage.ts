@@ -1,6 +1,6 @@
 import type { ModelUsage, TurnUsage } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { truncate } from "../../security/error-message.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import { type Fields, objectsOf, textField } from "./json-fields.ts";
 
 /** Maximum number of models in a report, and length of their names. */

@@ -1,6 +1,6 @@
 import { StringDecoder } from "node:string_decoder";
 import type { HistoryMessage, HistoryToolCall, Media } from "../../../generated/gateway/types.ts";
-import { truncate } from "../../security/error-message.ts";
+import { truncate } from "../../core/security/error-message.ts";
 
 /** Maximum number of tool calls listed for a message. Earlier ones are omitted. */
 const TOOL_CALLS = 20;

@@ -1,5 +1,5 @@
 import type { AnyMessage } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 
 export type RpcId = string | number | null;
 

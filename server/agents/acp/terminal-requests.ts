@@ -8,7 +8,7 @@ import {
   type TerminalExitStatus,
   type TerminalOutputResponse,
 } from "@agentclientprotocol/sdk";
-import { relativeToWorkspace, resolveInside } from "../../workspace/workspace-path.ts";
+import { relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import type { Terminal } from "../process/terminal.ts";

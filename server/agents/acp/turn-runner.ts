@@ -1,5 +1,5 @@
 import type { ContentBlock } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { type AgentPrompts, CANCELLED, outcomeOf } from "./agent-prompts.ts";

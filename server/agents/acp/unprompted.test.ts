@@ -1,10 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openSession, prompt } from "../../acp/testing/acp-gateway.ts";
-import { OfficialClient } from "../../acp/testing/official-client.ts";
 import { checkEnds } from "../../sessions/testing/check-ends.ts";
-import { startTestGateway, type TestGateway } from "../../testing/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { openSession, prompt } from "../../transports/acp/testing/acp-gateway.ts";
+import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { checkLog } from "../testing/session-log.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";

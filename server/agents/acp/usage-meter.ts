@@ -1,6 +1,6 @@
 import type { Cost } from "../../../generated/gateway/types.ts";
-import { fromScaled, toScaled } from "../../foundation/decimal.ts";
-import { isRecord } from "../../foundation/is-record.ts";
+import { fromScaled, toScaled } from "../../core/util/decimal.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { COST_PLACES, CostCounter } from "./cost-counter.ts";
 import type { Fields } from "./json-fields.ts";

@@ -8,8 +8,8 @@ import {
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PermissionOption } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { truncate } from "../../security/error-message.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import type { RequestContext } from "./client-connection.ts";

@@ -1,5 +1,5 @@
 import type { AgentCommand } from "../../../generated/gateway/types.ts";
-import { truncate } from "../../security/error-message.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import type { AgentSettings } from "../runtime/agent-settings.ts";
 
 /** Settings of the coding agent with their initial values. */

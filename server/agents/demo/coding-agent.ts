@@ -1,6 +1,6 @@
 import type { ToolContent } from "../../../generated/gateway/types.ts";
-import { truncate } from "../../security/error-message.ts";
-import { listFolder, readWorkspaceFile, writeWorkspaceFile } from "../../workspace/workspace.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { listFolder, readWorkspaceFile, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { Terminals } from "../process/terminals.ts";
 import { terminalSink } from "../process/tool-terminals.ts";

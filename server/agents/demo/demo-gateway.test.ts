@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { checkLog } from "../testing/session-log.ts";
 
 /** Starts a gateway with a session of the coding agent, and a client that has joined it. */

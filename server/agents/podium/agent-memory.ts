@@ -1,4 +1,4 @@
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentMemory } from "../runtime/agent-runtime.ts";
 import type { MirroredFile } from "./file-mirror.ts";
 

@@ -1,8 +1,8 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PermissionOption, PlanEntry, QuestionOption } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { omitUndefined } from "../../foundation/omit-undefined.ts";
-import { safeMessage, truncate } from "../../security/error-message.ts";
+import { safeMessage, truncate } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { AgentEvent, AgentPermission, AgentQuestion } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { countOf, type Fields, type PodiumMessage, recordsIn, textOf } from "./message-fields.ts";

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
-import { IgnoredFolders } from "../../workspace/ignored-folders.ts";
-import { listPresentFiles } from "../../workspace/present-files.ts";
-import { removeFromWorkspace, writeWorkspaceFile } from "../../workspace/workspace.ts";
-import { normalizePath, nullIfMissing, openInside } from "../../workspace/workspace-path.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { IgnoredFolders } from "../../files/workspace/ignored-folders.ts";
+import { listPresentFiles } from "../../files/workspace/present-files.ts";
+import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { normalizePath, nullIfMissing, openInside } from "../../files/workspace/workspace-path.ts";
 import type { PodiumClient, RemoteFile } from "./podium-client.ts";
 
 /** Content of a file that is equal in both workspaces. */

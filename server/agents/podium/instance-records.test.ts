@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { InstanceRecords } from "./instance-records.ts";
 
 test("an instance that cannot be deleted does not keep the others running", async () => {

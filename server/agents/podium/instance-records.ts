@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../../foundation/replace-file.ts";
-import { nullIfMissing } from "../../workspace/workspace-path.ts";
+import { replaceFile } from "../../core/util/replace-file.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** An instance that the gateway has started. */
 interface InstanceRecord {

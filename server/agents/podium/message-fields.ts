@@ -1,4 +1,4 @@
-import { isRecord } from "../../foundation/is-record.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 
 /** Fields of a message from Podium. */
 export type Fields = Readonly<Record<string, unknown>>;

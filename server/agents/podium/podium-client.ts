@@ -1,10 +1,10 @@
 import { BrokenCircuitError, ExponentialBackoff, handleWhen, retry } from "cockatiel";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { PodiumConfig } from "../../config/podium.ts";
-import { isRecord } from "../../foundation/is-record.ts";
-import { whenNotHeld } from "../../foundation/work-guard.ts";
-import { EndpointFetch, RedirectError } from "../ensemble/endpoint-fetch.ts";
+import type { PodiumConfig } from "../../core/config/podium.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { EndpointFetch, RedirectError } from "../model/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { countOf, type Fields, recordsIn, textOf } from "./message-fields.ts";
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
-import { whenNotHeld, workGuard } from "../../foundation/work-guard.ts";
+import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
 import type { Environment } from "./process-environment.ts";
 import { isGroupRunning } from "./process-table.ts";
 

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
-import { copyToWorkspace, writeWorkspaceFile } from "../../workspace/workspace.ts";
-import { resolveInside } from "../../workspace/workspace-path.ts";
+import { copyToWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { resolveInside } from "../../files/workspace/workspace-path.ts";
 import type { LocalAttachment, TurnOutput } from "./agent-runtime.ts";
 
 /** Workspace folder for attachments that an agent does not accept within a prompt. */

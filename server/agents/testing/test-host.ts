@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Terminal } from "../process/terminal.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { HostCommand, HostExit, HostTerminals, TurnHost } from "../runtime/turn-host.ts";

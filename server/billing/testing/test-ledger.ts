@@ -1,4 +1,4 @@
-import type { Storage } from "../../storage/storage.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { fromMicros, toMicros } from "../credits.ts";
 
 /** An entry of the ledger; the amount in credits. */

@@ -1,6 +1,6 @@
 import type { ClientCapabilities } from "@agentclientprotocol/sdk";
-import type { RpcMessage, RpcRequest } from "../../acp/json-rpc.ts";
-import { canonicalId } from "../../request/authorize.ts";
+import { canonicalId } from "../../core/request/authorize.ts";
+import type { RpcMessage, RpcRequest } from "../../transports/acp/json-rpc.ts";
 import type { LinkQuery } from "../relay/link-protocol.ts";
 import type { RelayedCaller } from "../relay/relayed-caller.ts";
 

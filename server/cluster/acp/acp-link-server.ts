@@ -1,11 +1,11 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocketServer } from "ws";
-import type { AcpGateway } from "../../acp/acp-gateway.ts";
-import { AcpSocket } from "../../acp/transport/acp-socket.ts";
-import { AcpOnDemand } from "../../acp/transport/on-demand.ts";
-import type { Lifecycle } from "../../pipeline/lifecycle.ts";
-import type { Heartbeat } from "../../websocket/heartbeat.ts";
+import type { AcpGateway } from "../../transports/acp/acp-gateway.ts";
+import { AcpSocket } from "../../transports/acp/transport/acp-socket.ts";
+import { AcpOnDemand } from "../../transports/acp/transport/on-demand.ts";
+import type { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
+import type { Heartbeat } from "../../transports/websocket/heartbeat.ts";
 import type { PeerAccess } from "../relay/peer-access.ts";
 import type { AcpLinkQuery } from "./acp-link-protocol.ts";
 import { RelayedAcpClient, type RelayedAcpClientOptions } from "./relayed-acp-client.ts";

@@ -1,8 +1,8 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
-import type { AcpConnection } from "../../acp/acp-connection.ts";
-import type { RpcMessage, RpcRequest } from "../../acp/json-rpc.ts";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
+import type { RpcMessage, RpcRequest } from "../../transports/acp/json-rpc.ts";
 import { outcomeUnknown } from "../relay/owner-search.ts";
 import type { PeerAccess } from "../relay/peer-access.ts";
 import { FIRST_CLIENT_CODE, PeerSocket } from "../relay/peer-socket.ts";

@@ -3,12 +3,12 @@ import { createHttpStream } from "@agentclientprotocol/sdk/experimental/http-cli
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { CWD, openSession, prompt, refusal } from "../../acp/testing/acp-gateway.ts";
-import { HostingEditor } from "../../acp/testing/hosting-editor.ts";
-import { allow, OfficialClient } from "../../acp/testing/official-client.ts";
-import { RawClient } from "../../acp/testing/raw-client.ts";
-import { answerTo, HttpClient } from "../../acp/transport/testing/http-client.ts";
 import { ScriptedAgents, type ScriptedTurn, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import { CWD, openSession, prompt, refusal } from "../../transports/acp/testing/acp-gateway.ts";
+import { HostingEditor } from "../../transports/acp/testing/hosting-editor.ts";
+import { allow, OfficialClient } from "../../transports/acp/testing/official-client.ts";
+import { RawClient } from "../../transports/acp/testing/raw-client.ts";
+import { answerTo, HttpClient } from "../../transports/acp/transport/testing/http-client.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 
 const { session } = methods.agent;

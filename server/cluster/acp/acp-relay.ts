@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
-import type { AcpConnection } from "../../acp/acp-connection.ts";
-import type { AcpRouting } from "../../acp/acp-routing.ts";
-import { AcpHttpBinding, type HttpBindingOptions } from "../../acp/transport/http-binding.ts";
+import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
+import type { AcpRouting } from "../../transports/acp/acp-routing.ts";
+import { AcpHttpBinding, type HttpBindingOptions } from "../../transports/acp/transport/http-binding.ts";
 import type { Cluster } from "../cluster.ts";
 import { ACP_LINK_PATH } from "./acp-link-protocol.ts";
 import { AcpLinkServer, type AcpLinkServerOptions } from "./acp-link-server.ts";

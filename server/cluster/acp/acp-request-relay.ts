@@ -2,20 +2,20 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { Elsewhere, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import {
   type AcpHttpBinding,
   CONNECTION_HEADER,
   type PostAnswer,
   type PostedMessage,
   SESSION_HEADER,
-} from "../../acp/transport/http-binding.ts";
-import type { StreamResponse } from "../../acp/transport/http-channel.ts";
-import type { AcpRequests } from "../../acp/transport/http-routes.ts";
-import { sseComment } from "../../acp/transport/outbound-stream.ts";
-import { Elsewhere, type Peer, Unreachable } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
-import type { Authenticated } from "../../people/access/open-access.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+} from "../../transports/acp/transport/http-binding.ts";
+import type { StreamResponse } from "../../transports/acp/transport/http-channel.ts";
+import type { AcpRequests } from "../../transports/acp/transport/http-routes.ts";
+import { sseComment } from "../../transports/acp/transport/outbound-stream.ts";
 import { OwnerRequest, whileAnswering } from "../relay/owner-request.ts";
 import { outcomeUnknown } from "../relay/owner-search.ts";
 import type { PeerAccess } from "../relay/peer-access.ts";

@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
-import type { AcpHttpBinding } from "../../acp/transport/http-binding.ts";
-import type { Gateways } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
-import { toGatewayError } from "../../request/report-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { toGatewayError } from "../../core/request/report-error.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import type { AcpHttpBinding } from "../../transports/acp/transport/http-binding.ts";
 import { type Members, restoreCaller } from "../relay/relayed-caller.ts";
 import { type Answer, serveRequest } from "../relay/serve-request.ts";
 import type { AcpRequestHead } from "./acp-request-protocol.ts";

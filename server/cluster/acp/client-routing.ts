@@ -1,9 +1,9 @@
-import type { AcpConnection } from "../../acp/acp-connection.ts";
-import type { AcpRouting } from "../../acp/acp-routing.ts";
-import type { RpcRequest } from "../../acp/json-rpc.ts";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
+import type { AcpRouting } from "../../transports/acp/acp-routing.ts";
+import type { RpcRequest } from "../../transports/acp/json-rpc.ts";
 import { syncBefore } from "../configuration/sync-before.ts";
 import type { PeerAccess } from "../relay/peer-access.ts";
 import { opensSession, sessionIn } from "./acp-link-protocol.ts";

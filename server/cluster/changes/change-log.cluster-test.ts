@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { OWN_SCHEMA } from "../../storage/database-pool.ts";
-import { BY_GATEWAY, eventEntry } from "../../storage/journal-entry.ts";
+import { OWN_SCHEMA } from "../../core/storage/database-pool.ts";
+import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Cluster } from "../cluster.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";

@@ -1,4 +1,4 @@
-import { SerialQueue } from "../../foundation/serial-queue.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { Coalesced } from "../coalesced.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";

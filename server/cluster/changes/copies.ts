@@ -1,10 +1,10 @@
-import { StorageError, toStorageError } from "../../../log/storage-error.ts";
-import type { Logger } from "../../observability/logger.ts";
-import { damagedCopy } from "../../storage/copy-watch.ts";
-import type { DatabaseCall } from "../../storage/database-calls.ts";
-import { type DatabaseName, labelOf, type SchemaSteps } from "../../storage/database-pool.ts";
-import type { TransferredError } from "../../storage/fault.ts";
-import type { Change, WriterCalls } from "../../storage/requests.ts";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { damagedCopy } from "../../core/storage/copy-watch.ts";
+import type { DatabaseCall } from "../../core/storage/database-calls.ts";
+import { type DatabaseName, labelOf, type SchemaSteps } from "../../core/storage/database-pool.ts";
+import type { TransferredError } from "../../core/storage/fault.ts";
+import type { Change, WriterCalls } from "../../core/storage/requests.ts";
 import type { LocalCopy } from "../local-copy.ts";
 import type { Entry, PlacedEntry } from "./entries.ts";
 

@@ -1,9 +1,9 @@
 import { copyFileSync, existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
-import { StorageError } from "../../../log/storage-error.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
-import { TestClient } from "../../testing/test-client.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 import type { Cluster } from "../cluster.ts";
 import { exportFolder } from "../move/export-folder.ts";
 import { type ClusterGateway, startTestCluster, type TestCluster } from "../testing/test-cluster.ts";

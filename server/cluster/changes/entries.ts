@@ -1,5 +1,5 @@
-import type { SchemaSteps } from "../../storage/database-pool.ts";
-import type { Change } from "../../storage/requests.ts";
+import type { SchemaSteps } from "../../core/storage/database-pool.ts";
+import type { Change } from "../../core/storage/requests.ts";
 
 /** An entry of the table `changes`. A gateway ignores kinds that it does not know. */
 export type Entry =

@@ -1,5 +1,5 @@
-import { StorageError } from "../../../log/storage-error.ts";
-import type { SchemaSteps } from "../../storage/database-pool.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { SchemaSteps } from "../../core/storage/database-pool.ts";
 import type { SharedStorage } from "../shared-storage.ts";
 
 /**

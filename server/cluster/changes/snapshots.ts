@@ -1,7 +1,7 @@
 import { appendFile, mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
-import { toStorageError } from "../../../log/storage-error.ts";
-import type { Layout } from "../../storage/layout.ts";
+import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Layout } from "../../core/storage/layout.ts";
 import type { Database, Query } from "../database/database.ts";
 import type { ChangeLog } from "./change-log.ts";
 import type { Copies, CopiesState, LoadedSnapshot } from "./copies.ts";

@@ -1,6 +1,6 @@
-import { StorageError } from "../../../log/storage-error.ts";
-import { type Claim, Elsewhere } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { type Claim, Elsewhere } from "../../core/util/gateways.ts";
 import { Coalesced } from "../coalesced.ts";
 import type { Database } from "../database/database.ts";
 import { type Claims, LOCK } from "./claims.ts";

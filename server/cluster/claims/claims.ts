@@ -1,5 +1,5 @@
-import { type Claim, Elsewhere, type Peer } from "../../foundation/gateways.ts";
-import { SerialQueue } from "../../foundation/serial-queue.ts";
+import { type Claim, Elsewhere, type Peer } from "../../core/util/gateways.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";

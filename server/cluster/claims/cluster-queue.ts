@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Elsewhere, type Gateways } from "../../foundation/gateways.ts";
-import { type Queue, SerialQueue } from "../../foundation/serial-queue.ts";
+import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
 import { LOCK } from "./claims.ts";
 
 /** Initial and maximum delay before a lock that another gateway holds is tried again, in ms. */

@@ -1,6 +1,6 @@
 import { type Change, CompactedError, ConnectionError, OutcomeUnknownError } from "#concordance-client";
-import type { StoreClient, StoreWatch } from "../../configuration/store-connection.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { StoreClient, StoreWatch } from "../../features/settings/store-connection.ts";
 import { type HistoryPage, hasAll, isWithin, readHistory, rootOf } from "./history-page.ts";
 import type { StoreLink } from "./store-link.ts";
 

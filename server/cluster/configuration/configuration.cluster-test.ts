@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
-import { RawClient } from "../../acp/testing/raw-client.ts";
-import { ConcordanceCluster } from "../../testing/concordance-process.ts";
-import type { TestGateway } from "../../testing/test-gateway.ts";
+import { ConcordanceCluster } from "../../test/fixtures/concordance-process.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 

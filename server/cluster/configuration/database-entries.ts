@@ -21,7 +21,7 @@ import {
   KvMgetParams,
   KvSetParams,
 } from "../../../generated/concordance/method-validators.js";
-import { currentOrigin } from "../../request/current-origin.ts";
+import { currentOrigin } from "../../core/request/current-origin.ts";
 import { cursorAfter, keyBefore, received, sortKey } from "./store-calls.ts";
 import type { StoreLink } from "./store-link.ts";
 

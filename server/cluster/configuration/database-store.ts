@@ -1,9 +1,9 @@
 import { CompactedError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ConnectStore } from "../../configuration/store-connection.ts";
-import type { Gateways } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import type { ConnectStore } from "../../features/settings/store-connection.ts";
 import { Coalesced } from "../coalesced.ts";
 import type { Database } from "../database/database.ts";
 import { ChangeFeed } from "./change-feed.ts";

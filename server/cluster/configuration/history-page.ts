@@ -1,6 +1,6 @@
 import type { Change } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
-import type { Changes } from "../../configuration/store-connection.ts";
+import type { Changes } from "../../features/settings/store-connection.ts";
 import type { StoreLink } from "./store-link.ts";
 
 /** The next changes of some tenants, and the state of the store at the same moment. */

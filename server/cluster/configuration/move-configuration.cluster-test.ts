@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { RawClient } from "../../acp/testing/raw-client.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { movePart } from "../testing/move-part.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { CONFIGURATION_PART } from "./move-configuration.ts";

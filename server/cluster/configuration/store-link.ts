@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ConnectionError, OutcomeUnknownError } from "#concordance-client";
-import type { ConnectionState } from "../../configuration/store-connection.ts";
-import { startTimeLimit } from "../../configuration/time-limit.ts";
-import { ConnectError } from "../../foundation/postgres-client.ts";
+import { ConnectError } from "../../core/util/postgres-client.ts";
+import type { ConnectionState } from "../../features/settings/store-connection.ts";
+import { startTimeLimit } from "../../features/settings/time-limit.ts";
 
 export interface StoreLinkOptions {
   /** Runs a statement once. */

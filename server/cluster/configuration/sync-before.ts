@@ -1,5 +1,5 @@
-import { inTime } from "../../configuration/refusals.ts";
-import type { Gateways } from "../../foundation/gateways.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import { inTime } from "../../features/settings/refusals.ts";
 
 /** Permissions and ACP methods for resources that are kept in the configuration store. */
 const OF_CONFIGURATION = /^(config|project|skill|credential)[:/]/;

@@ -1,12 +1,12 @@
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { PostgresAccounts } from "../../../identity/store/postgres-accounts.ts";
 import { Postgres } from "../../../scripts/cluster/postgres.ts";
-import { checkCluster } from "../../app/doctor/check-cluster.ts";
-import { type ClusterConfig, readCluster } from "../../config/cluster.ts";
-import { withPasswordFile } from "../../foundation/password-file.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { checkCluster } from "../../app/commands/doctor/check-cluster.ts";
+import { type ClusterConfig, readCluster } from "../../core/config/cluster.ts";
+import { withPasswordFile } from "../../core/util/password-file.ts";
+import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { Database } from "./database.ts";
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
-import { LeftClusterError, StorageError } from "../../../log/storage-error.ts";
-import { ConnectError, PostgresClient } from "../../foundation/postgres-client.ts";
+import { LeftClusterError, StorageError } from "../../../packages/event-log/storage-error.ts";
+import { ConnectError, PostgresClient } from "../../core/util/postgres-client.ts";
 
 /** A statement that is prepared once for each connection. */
 export interface Prepared {

@@ -1,5 +1,5 @@
-import { splitPasswordFile } from "../../foundation/password-file.ts";
-import { ConnectError } from "../../foundation/postgres-client.ts";
+import { splitPasswordFile } from "../../core/util/password-file.ts";
+import { ConnectError } from "../../core/util/postgres-client.ts";
 
 const INVALID_PASSWORD = "28P01";
 

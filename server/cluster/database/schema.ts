@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { StorageError } from "../../../log/storage-error.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Database, Query } from "./database.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";

@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
-import { StorageError } from "../../../log/storage-error.ts";
-import { until } from "../../testing/concordance-process.ts";
-import { limitFiles, onLinux } from "../../testing/file-limit.ts";
-import { TestClient } from "../../testing/test-client.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { until } from "../../test/fixtures/concordance-process.ts";
+import { limitFiles, onLinux } from "../../test/fixtures/file-limit.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { FULL_DISK_PATIENCE } from "./watch-disk.ts";
 

@@ -1,8 +1,8 @@
 import { writeSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import { StorageError, toStorageError } from "../../../log/storage-error.ts";
-import type { Logger } from "../../observability/logger.ts";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { Coalesced } from "../coalesced.ts";
 import type { MemoryCopies } from "./memory-copies.ts";
 

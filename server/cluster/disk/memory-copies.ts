@@ -1,11 +1,11 @@
-import { StorageError, toStorageError } from "../../../log/storage-error.ts";
-import { SerialQueue } from "../../foundation/serial-queue.ts";
-import { applyChanges, readStatement } from "../../storage/apply-changes.ts";
-import { openCopyInMemory, openExclusively } from "../../storage/database-files.ts";
-import type { DatabaseName, SchemaSteps } from "../../storage/database-pool.ts";
-import type { Layout } from "../../storage/layout.ts";
-import type { OpenDatabase } from "../../storage/open-database.ts";
-import type { Change, ChangeOutcome, Statement, WriterCalls } from "../../storage/requests.ts";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { applyChanges, readStatement } from "../../core/storage/apply-changes.ts";
+import { openCopyInMemory, openExclusively } from "../../core/storage/database-files.ts";
+import type { DatabaseName, SchemaSteps } from "../../core/storage/database-pool.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import type { OpenDatabase } from "../../core/storage/open-database.ts";
+import type { Change, ChangeOutcome, Statement, WriterCalls } from "../../core/storage/requests.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { databaseOf, tenantOf } from "../changes/copies.ts";
 import type { LocalCopy } from "../local-copy.ts";
 

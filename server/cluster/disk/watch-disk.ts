@@ -1,5 +1,5 @@
-import { toStorageError } from "../../../log/storage-error.ts";
-import { Unreachable } from "../../foundation/gateways.ts";
+import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import type { Cluster } from "../cluster.ts";
 import { ROOM_RETRY_MS } from "./local-disk.ts";
 

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Elsewhere, Unreachable } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { Elsewhere, Unreachable } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { Cluster } from "../cluster.ts";

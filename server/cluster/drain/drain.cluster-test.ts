@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { answer, startWaitingTurn } from "../../gateways/testing/waiting-turn.ts";
+import { answer, startWaitingTurn } from "../../features/gateways/testing/waiting-turn.ts";
+import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { SessionsService } from "../../sessions/sessions-service.ts";
-import { apiOf } from "../../tenants/testing/test-tenants.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 const WAIT = { timeout: 60_000 };

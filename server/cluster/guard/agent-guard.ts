@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
-import { KeptProcess } from "../../foundation/kept-process.ts";
-import { startResponseTimeout } from "../../foundation/response-timeout.ts";
-import type { WorkGuard } from "../../foundation/work-guard.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { KeptProcess } from "../../core/util/kept-process.ts";
+import { startResponseTimeout } from "../../core/util/response-timeout.ts";
+import type { WorkGuard } from "../../core/util/work-guard.ts";
 import { type Deadline, deadlineAt, type FromGuard, type GuardSettings, hasPassed, PAST, type ToGuard } from "./guard-protocol.ts";
 import { GuardedProcesses, MARKER } from "./guarded-processes.ts";
 

@@ -1,5 +1,5 @@
-import { installWorkGuard } from "../../foundation/work-guard.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { installWorkGuard } from "../../core/util/work-guard.ts";
 import type { Cluster } from "../cluster.ts";
 import { ENDED_LINEAGE } from "../membership/statements.ts";
 import { AgentGuard } from "./agent-guard.ts";

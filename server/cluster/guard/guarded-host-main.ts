@@ -1,4 +1,4 @@
-import { installWorkGuard } from "../../foundation/work-guard.ts";
+import { installWorkGuard } from "../../core/util/work-guard.ts";
 import type { AgentHost } from "../../sessions/hosting/agent-host.ts";
 import { runHost } from "../../sessions/hosting/host-process.ts";
 import { AgentGuard } from "./agent-guard.ts";

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { Counting, WindowCount } from "../../foundation/gateways.ts";
+import type { Counting, WindowCount } from "../../core/util/gateways.ts";
 import { Coalesced } from "../coalesced.ts";
 import type { Database, Prepared } from "../database/database.ts";
 

@@ -1,15 +1,15 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
-import { SECTION, type SectionDraft } from "../../../log/journal-format.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
-import { releaseSession } from "../../storage/credit-entries.ts";
-import type { Origin } from "../../storage/journal-entry.ts";
-import { type KeptAnswer, storeJournaledAnswer } from "../../storage/kept-answer.ts";
-import { deletionOf, updateTotals } from "../../storage/registry-projection.ts";
-import type { Statement } from "../../storage/requests.ts";
-import { entriesOf, isRecorded } from "../../storage/session-entries.ts";
-import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../storage/session-totals.ts";
-import { accountsOf } from "../../storage/turn-accounts.ts";
-import { eventTypeOf } from "../../wire/event-json.ts";
+import { SECTION, type SectionDraft } from "../../../packages/event-log/journal-format.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { releaseSession } from "../../core/storage/credit-entries.ts";
+import type { Origin } from "../../core/storage/journal-entry.ts";
+import { type KeptAnswer, storeJournaledAnswer } from "../../core/storage/kept-answer.ts";
+import { deletionOf, updateTotals } from "../../core/storage/registry-projection.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { entriesOf, isRecorded } from "../../core/storage/session-entries.ts";
+import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/session-totals.ts";
+import { accountsOf } from "../../core/storage/turn-accounts.ts";
+import { eventTypeOf } from "../../core/util/event-json.ts";
 
 /** State of a session when this gateway has become its owner. */
 export interface TallyStart {

@@ -1,7 +1,7 @@
-import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../log/journal-format.ts";
-import { toStorageError } from "../../../log/storage-error.ts";
-import { SerialQueue } from "../../foundation/serial-queue.ts";
-import type { Logger } from "../../observability/logger.ts";
+import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/journal-format.ts";
+import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
 import type { Copies } from "../changes/copies.ts";
 import type { Entry } from "../changes/entries.ts";

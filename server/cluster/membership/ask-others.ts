@@ -1,4 +1,4 @@
-import { Unreachable } from "../../foundation/gateways.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import type { Cluster } from "../cluster.ts";
 
 const IS_GONE = "is gone";

@@ -1,5 +1,5 @@
-import type { Peer } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Peer } from "../../core/util/gateways.ts";
 import { Database } from "../database/database.ts";
 import type { Fence } from "../fence.ts";
 import { BEAT, DECLARE_GONE, DISCONNECT, JOIN, SUCCEED } from "./statements.ts";

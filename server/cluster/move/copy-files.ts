@@ -1,6 +1,6 @@
 import { cp, lstat, realpath } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import { nullIfMissing } from "../../workspace/workspace-path.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** Entries of a data folder that a cluster has in its shared folder. */
 const SHARED = ["sessions", "tenants", "api-keys", "encryption-keys", "podium"];

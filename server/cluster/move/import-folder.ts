@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
-import { StorageError, toStorageError } from "../../../log/storage-error.ts";
-import { findDamage } from "../../storage/database-files.ts";
-import { DatabasePool, labelOf, OWN_SCHEMA } from "../../storage/database-pool.ts";
-import { lockFolder } from "../../storage/folder-lock.ts";
-import { Layout } from "../../storage/layout.ts";
-import { LogApplier } from "../../storage/log-applier.ts";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { findDamage } from "../../core/storage/database-files.ts";
+import { DatabasePool, labelOf, OWN_SCHEMA } from "../../core/storage/database-pool.ts";
+import { lockFolder } from "../../core/storage/folder-lock.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { LogApplier } from "../../core/storage/log-applier.ts";
 import { type CopiesState, databaseOf } from "../changes/copies.ts";
 import { storeFile } from "../changes/snapshots.ts";
 import type { Query } from "../database/database.ts";

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
-import { StorageError } from "../../../log/storage-error.ts";
-import { ConnectError } from "../../foundation/postgres-client.ts";
-import type { DatabasePool } from "../../storage/database-pool.ts";
-import type { Layout } from "../../storage/layout.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { DatabasePool } from "../../core/storage/database-pool.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { ConnectError } from "../../core/util/postgres-client.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 import { migrate } from "../database/schema.ts";

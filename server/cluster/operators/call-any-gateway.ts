@@ -1,6 +1,6 @@
-import type { ClusterConfig } from "../../config/cluster.ts";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
-import { createLogger } from "../../observability/logger.ts";
+import type { ClusterConfig } from "../../core/config/cluster.ts";
+import { createLogger } from "../../core/observability/logger.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Query } from "../database/database.ts";
 import { PeerCalls } from "../peers/peer-calls.ts";
 import { KEY_HEADER } from "../peers/peer-server.ts";

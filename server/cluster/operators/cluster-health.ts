@@ -1,7 +1,7 @@
 import { access } from "node:fs/promises";
 import { join } from "node:path";
-import type { Metrics } from "../../observability/metrics.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { Coalesced } from "../coalesced.ts";
 import { CLUSTER_FILE } from "../files-folder.ts";

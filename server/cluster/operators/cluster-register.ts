@@ -1,6 +1,12 @@
 import type { ClaimCount, GatewayClaim, Takeover, TakeoverMove } from "../../../generated/gateway/types.ts";
-import { Unreachable } from "../../foundation/gateways.ts";
-import type { ClaimQuery, GatewayRegister, OwnedQuery, RegisteredGateway, TakeoverPosition } from "../../gateways/gateway-register.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
+import type {
+  ClaimQuery,
+  GatewayRegister,
+  OwnedQuery,
+  RegisteredGateway,
+  TakeoverPosition,
+} from "../../features/gateways/gateway-register.ts";
 import { LOCK } from "../claims/claims.ts";
 import type { Cluster } from "../cluster.ts";
 

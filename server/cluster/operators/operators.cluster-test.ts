@@ -2,9 +2,9 @@ import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
-import { checkCluster } from "../../app/doctor/check-cluster.ts";
-import { runInCluster } from "../../app/operator/in-cluster.ts";
-import { apiOf } from "../../tenants/testing/test-tenants.ts";
+import { checkCluster } from "../../app/commands/doctor/check-cluster.ts";
+import { runInCluster } from "../../app/commands/operator/in-cluster.ts";
+import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 

@@ -1,5 +1,5 @@
-import { StorageError } from "../../../log/storage-error.ts";
-import type { ClusterConfig } from "../../config/cluster.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { Unreachable } from "../../foundation/gateways.ts";
-import { createLogger } from "../../observability/logger.ts";
+import { createLogger } from "../../core/observability/logger.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import { PeerCalls } from "./peer-calls.ts";
 
 test("calls to a gateway that hangs fail once it is gone, also those that begin afterwards", async () => {

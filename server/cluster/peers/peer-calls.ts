@@ -2,10 +2,10 @@ import { once } from "node:events";
 import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
 import { json } from "node:stream/consumers";
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
-import { Elsewhere, type Peer, Unreachable } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
-import { GatewayError, type GatewayErrorData } from "../../request/gateway-error.ts";
-import { toGatewayError } from "../../request/report-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
+import { toGatewayError } from "../../core/request/report-error.ts";
+import { Elsewhere, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { CALLS, type PeerServer } from "./peer-server.ts";
 
 export interface PeerCallsOptions {

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
 import { expect, onTestFinished, test } from "vitest";
-import { type ClusterConfig, DEV_KEY } from "../../config/cluster.ts";
+import { type ClusterConfig, DEV_KEY } from "../../core/config/cluster.ts";
 import { CALLS, PeerServer } from "./peer-server.ts";
 
 test.each([

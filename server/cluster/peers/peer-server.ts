@@ -4,8 +4,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { Duplex } from "node:stream";
-import { type ClusterConfig, DEV_KEY } from "../../config/cluster.ts";
-import { isKnownHost } from "../../http/known-host.ts";
+import { type ClusterConfig, DEV_KEY } from "../../core/config/cluster.ts";
+import { isKnownHost } from "../../transports/http/known-host.ts";
 
 /** Header with `PEER_KEY`. */
 export const KEY_HEADER = "diminuendo-peer-key";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { SseClient } from "../../testing/sse-client.ts";
-import type { TestClient } from "../../testing/test-client.ts";
+import { SseClient } from "../../test/fixtures/sse-client.ts";
+import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { ADA, call, startPair } from "./testing/test-gateways.ts";
 
 const ALLOW = { optionId: "yes", name: "Allow", kind: "allow_once" } as const;

@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { payloads, textFrame } from "../../../log/text-frame.ts";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { payloads, textFrame } from "../../../packages/event-log/text-frame.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { ActivityFeed } from "../../sessions/activity/activity-feed.ts";
 import { type ActivityQuery, queryActivities } from "../../sessions/activity/activity-query.ts";
 import type { Activity } from "../../sessions/activity/session-activity.ts";

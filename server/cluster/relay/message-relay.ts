@@ -1,8 +1,8 @@
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
-import type { DecodedMessage } from "../../pipeline/decode.ts";
-import type { MessageRouter } from "../../pipeline/message-pipeline.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
-import type { ClientConnection, Relays } from "../../websocket/client-connection.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { DecodedMessage } from "../../transports/pipeline/decode.ts";
+import type { MessageRouter } from "../../transports/pipeline/message-pipeline.ts";
+import type { ClientConnection, Relays } from "../../transports/websocket/client-connection.ts";
 import { OwnerLink } from "./owner-link.ts";
 import { outcomeUnknown } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";

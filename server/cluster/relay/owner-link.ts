@@ -1,7 +1,7 @@
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
-import { headerLength, writeHeader } from "../../../log/text-frame.ts";
-import type { Peer } from "../../foundation/gateways.ts";
-import type { ClientConnection } from "../../websocket/client-connection.ts";
+import { headerLength, writeHeader } from "../../../packages/event-log/text-frame.ts";
+import type { Peer } from "../../core/util/gateways.ts";
+import type { ClientConnection } from "../../transports/websocket/client-connection.ts";
 import { encodeSignal, type Holdings, LINK_PATH, type LinkQuery, type SignalFromOwner } from "./link-protocol.ts";
 import type { PeerAccess } from "./peer-access.ts";
 import { FIRST_CLIENT_CODE, PeerSocket } from "./peer-socket.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Elsewhere, type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { Elsewhere, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { OWNER_PATIENCE_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
 
 const peer = (id: string): Peer => ({ id, address: `http://${id}.example` });

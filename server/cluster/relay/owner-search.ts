@@ -1,6 +1,6 @@
-import { type Gateways, type Peer, Unreachable } from "../../foundation/gateways.ts";
-import { followOwner, isMoving } from "../../request/follow-owner.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import { followOwner, isMoving } from "../../core/request/follow-owner.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
 
 /** Maximum time that a request waits for an owner that answers, in ms. */
 export const OWNER_PATIENCE_MS = 10_000;

@@ -1,4 +1,4 @@
-import type { Gateways } from "../../foundation/gateways.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
 import type { OwnerSearch } from "./owner-search.ts";
 
 /** The means by which a gateway reaches the others. */

@@ -1,5 +1,5 @@
 import { WebSocket } from "ws";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { PeerAccess } from "./peer-access.ts";
 
 /** Close codes from here on concern the client, and are passed on to it. */

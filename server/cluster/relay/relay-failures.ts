@@ -1,5 +1,5 @@
-import type { Gateways } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
 import { OWNER_PATIENCE_MS } from "./owner-search.ts";
 
 /** Codes of the errors of a connection to a process or machine that has ended. */

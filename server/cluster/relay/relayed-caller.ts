@@ -1,7 +1,7 @@
 import type { Permission } from "../../../generated/gateway/types.ts";
-import type { MemberDirectory } from "../../people/members/member-directory.ts";
-import { CredentialAccess, Member, type Membership, OperatorAccess, type SignIn } from "../../request/membership.ts";
-import { NO_ROLE } from "../../request/role-grant.ts";
+import { CredentialAccess, Member, type Membership, OperatorAccess, type SignIn } from "../../core/request/membership.ts";
+import { NO_ROLE } from "../../core/request/role-grant.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 
 /** An authenticated caller as it is sent to another gateway. It contains no token and no secret. */
 export interface RelayedCaller {

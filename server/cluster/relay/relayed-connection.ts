@@ -1,8 +1,8 @@
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
-import { textFrame } from "../../../log/text-frame.ts";
-import type { RateLimitResult } from "../../pipeline/rate-window.ts";
-import { ClientConnection } from "../../websocket/client-connection.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { RateLimitResult } from "../../transports/pipeline/rate-window.ts";
+import { ClientConnection } from "../../transports/websocket/client-connection.ts";
 import type { Holdings, LinkQuery, SignalFromOwner } from "./link-protocol.ts";
 
 /** First byte of an unfragmented binary frame. */

@@ -1,6 +1,6 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
-import type { HttpRequest } from "../../api/operation-pipeline.ts";
-import type { GatewayErrorData } from "../../request/gateway-error.ts";
+import type { GatewayErrorData } from "../../core/request/gateway-error.ts";
+import type { HttpRequest } from "../../transports/rest/operation-pipeline.ts";
 import type { RelayedCaller } from "./relayed-caller.ts";
 
 /*

@@ -1,12 +1,12 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
-import type { Handled, HttpReply, HttpRequest, OperationPipeline } from "../../api/operation-pipeline.ts";
-import { type Peer, Unreachable } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
-import type { Authenticated } from "../../people/access/open-access.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
-import type { Membership } from "../../request/membership.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import type { Handled, HttpReply, HttpRequest, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { syncBefore } from "../configuration/sync-before.ts";
 import { OwnerRequest, whileAnswering } from "./owner-request.ts";
 import { outcomeUnknown } from "./owner-search.ts";

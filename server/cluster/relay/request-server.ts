@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
-import type { OpenResponse } from "../../api/open-response.ts";
-import type { HttpReply, OperationPipeline } from "../../api/operation-pipeline.ts";
-import { Elsewhere, type Gateways } from "../../foundation/gateways.ts";
-import type { Logger } from "../../observability/logger.ts";
-import type { Lifecycle } from "../../pipeline/lifecycle.ts";
-import { toGatewayError } from "../../request/report-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { toGatewayError } from "../../core/request/report-error.ts";
+import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import type { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
+import type { OpenResponse } from "../../transports/rest/open-response.ts";
+import type { HttpReply, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { type Members, restoreCaller } from "./relayed-caller.ts";
 import type { RequestHead } from "./request-protocol.ts";
 import { type Answer, isDisconnect, serveRequest } from "./serve-request.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { SseClient } from "../../testing/sse-client.ts";
-import { TestClient } from "../../testing/test-client.ts";
+import { SseClient } from "../../test/fixtures/sse-client.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 import { LINK_PATH } from "./link-protocol.ts";
 import { REQUEST_PATH } from "./request-protocol.ts";
 import { ADA, BOB, call, cuttable, startPair } from "./testing/test-gateways.ts";

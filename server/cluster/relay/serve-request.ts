@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { pipeline as pipe } from "node:stream/promises";
 import type { ByteStream } from "../../../generated/runtime/operation-types.ts";
-import { OpenResponse } from "../../api/open-response.ts";
-import type { Logger } from "../../observability/logger.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { OpenResponse } from "../../transports/rest/open-response.ts";
 import { encodeHead, PROGRESS_MS, type ResponseHead, readHead } from "./request-protocol.ts";
 
 /** An answer for the gateway of the client. */

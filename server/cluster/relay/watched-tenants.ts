@@ -1,4 +1,4 @@
-import type { Gateways } from "../../foundation/gateways.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
 
 export interface WatchedTenantsOptions {
   readonly gateways: Pick<Gateways, "publish" | "subscribe" | "onGone">;

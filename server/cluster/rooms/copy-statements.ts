@@ -1,4 +1,4 @@
-import type { Statement } from "../../storage/requests.ts";
+import type { Statement } from "../../core/storage/requests.ts";
 import type { SavedLog } from "./room-table.ts";
 
 /** Reads the state of a log in `rooms.db`. Add a condition. */

@@ -1,6 +1,6 @@
-import { seqOf } from "../../../rooms/src/core/events.ts";
-import type { RemovedEvents } from "../../../rooms/src/core/storage.ts";
-import type { StoredLog } from "../../rooms/room-logs.ts";
+import { seqOf } from "../../../packages/rooms/src/core/events.ts";
+import type { RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";
+import type { StoredLog } from "../../features/rooms/room-logs.ts";
 import { leftCluster, type Query } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../../generated/gateway/types.ts";
-import { BOB, joinRoom, type RoomsGateway, roomEvents, startRoomsGateway } from "../../rooms/testing/rooms-gateway.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
+import { BOB, joinRoom, type RoomsGateway, roomEvents, startRoomsGateway } from "../../features/rooms/testing/rooms-gateway.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 import { ROOMS_PART } from "./rooms-part.ts";
 

@@ -4,6 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { NewRoom, RoomEvent } from "../../../generated/gateway/types.ts";
 import { startBalancer } from "../../../scripts/cluster/balancer.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
 import {
   BOB,
   CAROL,
@@ -13,12 +14,11 @@ import {
   roomEvents,
   startRoomsGateway,
   trigger,
-} from "../../rooms/testing/rooms-gateway.ts";
-import { collect, nextEvent, openSocket } from "../../rooms/testing/socket-io-client.ts";
-import { apiOf, OPERATOR, whenPurged } from "../../tenants/testing/test-tenants.ts";
-import { SseClient } from "../../testing/sse-client.ts";
-import type { TestGatewayOptions } from "../../testing/test-gateway.ts";
-import { TransferClient } from "../../transfer/testing/transfer-client.ts";
+} from "../../features/rooms/testing/rooms-gateway.ts";
+import { collect, nextEvent, openSocket } from "../../features/rooms/testing/socket-io-client.ts";
+import { apiOf, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
+import { SseClient } from "../../test/fixtures/sse-client.ts";
+import type { TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 
 const CHAT: NewRoom = { id: "chat", name: "Chat", events: [{ name: "message", history: { enabled: true, limit: 2 } }, { name: "typing" }] };

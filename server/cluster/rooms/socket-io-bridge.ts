@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { type EngineSocket, Outlet } from "../../../rooms/src/socket-io/outlet.ts";
+import { type EngineSocket, Outlet } from "../../../packages/rooms/src/socket-io/outlet.ts";
 
 /** Types of the packets of Engine.IO, and of the packet of Socket.IO that connects. */
 const PING = "2";

@@ -2,8 +2,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import type { RoomEventPage } from "../../../generated/gateway/types.ts";
 import { startBalancer } from "../../../scripts/cluster/balancer.ts";
-import { openSocket } from "../../rooms/testing/socket-io-client.ts";
-import { TestClient } from "../../testing/test-client.ts";
+import { openSocket } from "../../features/rooms/testing/socket-io-client.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 const SENDERS = 4;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TestClient } from "../../testing/test-client.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 test("after a crash, a session with a turn is taken over before idle ones, which are listed as inactive and keep their order", async () => {

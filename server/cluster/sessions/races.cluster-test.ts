@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
-import { CWD } from "../../acp/testing/acp-gateway.ts";
-import { RawClient } from "../../acp/testing/raw-client.ts";
-import { apiOf } from "../../tenants/testing/test-tenants.ts";
+import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
+import { CWD } from "../../transports/acp/testing/acp-gateway.ts";
+import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 test("a request whose session is deleted while it runs does not find it", async () => {

@@ -1,6 +1,6 @@
-import type { Claim } from "../../foundation/gateways.ts";
-import type { TenantGate } from "../../platform/tenant-gate.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Cluster } from "../cluster.ts";
 import { SESSION, sessionKey, sessionOf } from "./session-ownership.ts";

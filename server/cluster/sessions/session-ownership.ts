@@ -1,8 +1,8 @@
-import type { Claim } from "../../foundation/gateways.ts";
+import type { HydratedSession } from "../../core/storage/log-applier.ts";
+import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
+import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionOwners } from "../../sessions/session-owners.ts";
 import type { SessionRow } from "../../sessions/session-record.ts";
-import type { HydratedSession } from "../../storage/log-applier.ts";
-import { EMPTY_TOTALS } from "../../storage/session-totals.ts";
 import type { Claims } from "../claims/claims.ts";
 import type { GuardedHosts } from "../guard/guarded-hosts.ts";
 import { SessionTally } from "../logs/session-tally.ts";

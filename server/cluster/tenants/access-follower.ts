@@ -1,10 +1,10 @@
 import type { BudgetStore } from "../../billing/budget-store.ts";
-import { ACCESS_ENDS, type OpenAccess } from "../../people/access/open-access.ts";
-import type { ApiKeyDirectory } from "../../people/api-keys/api-key-directory.ts";
-import { grantOf, type MemberDirectory } from "../../people/members/member-directory.ts";
-import type { RoleChanges } from "../../people/members/role-changes.ts";
-import type { RoleGrant } from "../../request/role-grant.ts";
-import type { StoredEntry } from "../../storage/journal-entry.ts";
+import type { RoleGrant } from "../../core/request/role-grant.ts";
+import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import { ACCESS_ENDS, type OpenAccess } from "../../identity/people/access/open-access.ts";
+import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
+import { grantOf, type MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import type { RoleChanges } from "../../identity/people/members/role-changes.ts";
 import { type CopySource, readCopy } from "./read-copy.ts";
 
 export interface AccessFollowerOptions {

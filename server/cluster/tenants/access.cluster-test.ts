@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { OWN_SCHEMA } from "../../storage/database-pool.ts";
-import { ADA, apiOf } from "../../tenants/testing/test-tenants.ts";
-import { SseClient } from "../../testing/sse-client.ts";
+import { OWN_SCHEMA } from "../../core/storage/database-pool.ts";
+import { ADA, apiOf } from "../../features/tenants/testing/test-tenants.ts";
+import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
 
 const BOB = "acme~bob";

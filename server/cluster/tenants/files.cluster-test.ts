@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
-import { readObjects } from "../../config/objects.ts";
-import { ADA, apiOf, formWith } from "../../tenants/testing/test-tenants.ts";
-import { beginAppending, FilesUser, hashOf } from "../../uploads/testing/files-gateway.ts";
-import { newBucketUrl, startS3Server } from "../../uploads/testing/s3-server.ts";
+import { readObjects } from "../../core/config/objects.ts";
+import { ADA, apiOf, formWith } from "../../features/tenants/testing/test-tenants.ts";
+import { beginAppending, FilesUser, hashOf } from "../../files/uploads/testing/files-gateway.ts";
+import { newBucketUrl, startS3Server } from "../../files/uploads/testing/s3-server.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
 
 const STORES = process.env["GOFAKES3"] === undefined ? ["disk"] : ["disk", "S3"];

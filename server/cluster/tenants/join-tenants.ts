@@ -1,5 +1,5 @@
-import { entriesIn } from "../../storage/journal-entry.ts";
-import type { PurgeStep } from "../../tenants/purges.ts";
+import { entriesIn } from "../../core/storage/journal-entry.ts";
+import type { PurgeStep } from "../../features/tenants/purges.ts";
 import type { Cluster } from "../cluster.ts";
 import { AccessFollower, type AccessFollowerOptions } from "./access-follower.ts";
 import { PlatformFollower, type PlatformFollowerOptions } from "./platform-follower.ts";

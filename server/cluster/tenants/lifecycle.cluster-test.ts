@@ -2,10 +2,10 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { platformEntry } from "../../platform/platform-entry.ts";
-import { ask } from "../../search/testing/searched-gateway.ts";
-import { BY_GATEWAY } from "../../storage/journal-entry.ts";
-import { ADA, apiOf, filesWith, GIL, leaveMarks, whenPurged } from "../../tenants/testing/test-tenants.ts";
+import { platformEntry } from "../../core/platform/platform-entry.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { ask } from "../../features/search/testing/searched-gateway.ts";
+import { ADA, apiOf, filesWith, GIL, leaveMarks, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
 import type { TestCluster } from "../testing/test-cluster.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
 

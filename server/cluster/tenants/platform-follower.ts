@@ -1,11 +1,11 @@
 import type { TenantState } from "../../../generated/gateway/types.ts";
-import type { OpenAccess } from "../../people/access/open-access.ts";
-import type { TenantGate } from "../../platform/tenant-gate.ts";
-import type { StoredEntry } from "../../storage/journal-entry.ts";
-import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../tenants/flag-store.ts";
-import type { FlagsOperations } from "../../tenants/flags-operations.ts";
-import type { Purges } from "../../tenants/purges.ts";
-import type { TenantLifecycle } from "../../tenants/tenant-lifecycle.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../features/tenants/flag-store.ts";
+import type { FlagsOperations } from "../../features/tenants/flags-operations.ts";
+import type { Purges } from "../../features/tenants/purges.ts";
+import type { TenantLifecycle } from "../../features/tenants/tenant-lifecycle.ts";
+import type { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { type CopySource, readCopy } from "./read-copy.ts";
 
 export interface PlatformFollowerOptions {

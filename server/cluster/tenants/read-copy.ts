@@ -1,7 +1,7 @@
-import { readDatabase } from "../../search/index/index-file.ts";
-import { damagedCopy } from "../../storage/copy-watch.ts";
-import { labelOf } from "../../storage/database-pool.ts";
-import type { SqlValue } from "../../storage/requests.ts";
+import { damagedCopy } from "../../core/storage/copy-watch.ts";
+import { labelOf } from "../../core/storage/database-pool.ts";
+import type { SqlValue } from "../../core/storage/requests.ts";
+import { readDatabase } from "../../features/search/index/index-file.ts";
 import { databaseOf } from "../changes/copies.ts";
 import type { SharedStorage } from "../shared-storage.ts";
 

@@ -1,11 +1,11 @@
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { readDatabase } from "../../search/index/index-file.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import { removeAtOnce, type SessionStore } from "../../features/import-export/session-store.ts";
+import { readDatabase } from "../../features/search/index/index-file.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
-import type { Layout } from "../../storage/layout.ts";
-import { removeTree } from "../../storage/remove-tree.ts";
-import { removeAtOnce, type SessionStore } from "../../transfer/session-store.ts";
-import { nullIfMissing } from "../../workspace/workspace-path.ts";
 import type { NumberedSection } from "../logs/log-table.ts";
 import { eventsAfter } from "../logs/session-sections.ts";
 import type { SharedLogs } from "../logs/shared-logs.ts";

@@ -1,10 +1,10 @@
 import { globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { ADA, GIL } from "../../tenants/testing/test-tenants.ts";
-import { startTestGateway } from "../../testing/test-gateway.ts";
-import { CLAUDE } from "../../transfer/testing/conversations.ts";
-import { countsOf, TransferClient } from "../../transfer/testing/transfer-client.ts";
+import { CLAUDE } from "../../features/import-export/testing/conversations.ts";
+import { countsOf, TransferClient } from "../../features/import-export/testing/transfer-client.ts";
+import { ADA, GIL } from "../../features/tenants/testing/test-tenants.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { startThreeGateways } from "./testing/three-gateways.ts";
 
 test("an archive is imported into PostgreSQL and the shared folder, also after a failure, and any gateway exports the same", async () => {

@@ -3,9 +3,9 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { inject, onTestFinished } from "vitest";
 import { queryOnce } from "../../../scripts/cluster/postgres.ts";
-import { GatewayProcess, type GatewayProcessOptions } from "../../testing/gateway-process.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
-import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../testing/test-gateway.ts";
+import { GatewayProcess, type GatewayProcessOptions } from "../../test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import type { Cluster } from "../cluster.ts";
 import { DECLARE_GONE } from "../membership/statements.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Automation, RecordedRun, RecordedRunPage } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { assignSession } from "../../automations/steps/step-store.ts";
-import { TestClient } from "../../testing/test-client.ts";
+import { assignSession } from "../../features/automations/steps/step-store.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 import { ADA, ask, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
 

@@ -2,11 +2,11 @@ import { createHmac } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { MockLinear } from "../../integrations/linear/testing/mock-linear.ts";
-import { threadOf } from "../../integrations/slack/slack-events.ts";
-import { buttonsOf, MockSlack } from "../../integrations/slack/testing/mock-slack.ts";
-import { answered, sessionsOf } from "../../integrations/slack/testing/slack-gateway.ts";
-import { GITHUB_TOKEN, MockGithub } from "../../testing/mock-github.ts";
+import { MockLinear } from "../../features/integrations/linear/testing/mock-linear.ts";
+import { threadOf } from "../../features/integrations/slack/slack-events.ts";
+import { buttonsOf, MockSlack } from "../../features/integrations/slack/testing/mock-slack.ts";
+import { answered, sessionsOf } from "../../features/integrations/slack/testing/slack-gateway.ts";
+import { GITHUB_TOKEN, MockGithub } from "../../test/fixtures/mock-github.ts";
 import type { ClusterGateway } from "../testing/test-cluster.ts";
 import { ADA, ask, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
 

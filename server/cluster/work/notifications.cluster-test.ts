@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { startMailServer } from "../../testing/mail-server.ts";
-import { SseClient } from "../../testing/sse-client.ts";
-import { Endpoint } from "../../webhooks/testing/endpoint.ts";
+import { Endpoint } from "../../features/webhooks/testing/endpoint.ts";
+import { startMailServer } from "../../test/fixtures/mail-server.ts";
+import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { ADA, ask, BEHIND_MS, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
 
 test("a request on one gateway is told once by another: in inboxes, by mail, by webhook and in the journal, and its link answers", async () => {

@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { Session, SessionActivity } from "../../../generated/gateway/types.ts";
-import { payloads } from "../../../log/text-frame.ts";
+import { payloads } from "../../../packages/event-log/text-frame.ts";
 import { type ActivityReader, Broadcaster } from "../log/broadcaster.ts";
 import { initialState } from "../state/session-state.ts";
 import { ActivityFeed } from "./activity-feed.ts";

@@ -1,7 +1,7 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
 import { serializeActivitySynced, serializeSessionActivity } from "../../../generated/gateway/serializers.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { textFrame } from "../../../log/text-frame.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ActivityReader, Broadcaster } from "../log/broadcaster.ts";
 import type { ActivityReport, RemoteSessions } from "../remote-sessions.ts";
 import { type ActiveSession, type ActivityQuery, committed, queryActivities } from "./activity-query.ts";

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
-import { formOf, skillText, uploadSkill } from "../../skills/testing/skill-uploads.ts";
-import { Layout } from "../../storage/layout.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentChecks } from "./agent-checks.ts";
 import { Provisions } from "./provisions.ts";
 

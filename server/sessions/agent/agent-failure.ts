@@ -1,6 +1,6 @@
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
-import { safeMessage } from "../../security/error-message.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 
 /** Converts an error caused by an agent to a failure that clients may see. */
 export function failureOf(error: unknown, code: "AGENT_UNAVAILABLE" | "AGENT_FAILED"): TurnFailure {

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../generated/gateway/types.ts";
 import type { AgentEvent, AgentPermission, AgentQuestion, TextDetail, TurnOutput } from "../../agents/runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
-import type { SecretValues } from "../../security/secret-values.ts";
+import type { SecretValues } from "../../core/security/secret-values.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";

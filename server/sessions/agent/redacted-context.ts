@@ -1,5 +1,5 @@
 import type { AgentContext } from "../../agents/runtime/agent-runtime.ts";
-import type { SecretValues } from "../../security/secret-values.ts";
+import type { SecretValues } from "../../core/security/secret-values.ts";
 
 /** Removes secrets from everything that an agent reports outside of turns, or stores. */
 export function redactedContext(context: AgentContext, secrets: SecretValues): AgentContext {

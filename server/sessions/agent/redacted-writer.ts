@@ -1,5 +1,5 @@
 import type { AgentEvent, TextDetail } from "../../agents/runtime/agent-runtime.ts";
-import type { SecretValues } from "../../security/secret-values.ts";
+import type { SecretValues } from "../../core/security/secret-values.ts";
 import type { TurnWriter } from "./turn-writer.ts";
 
 /** Receives the output of an agent. */

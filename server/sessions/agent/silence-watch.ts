@@ -1,4 +1,4 @@
-import { startResponseTimeout } from "../../foundation/response-timeout.ts";
+import { startResponseTimeout } from "../../core/util/response-timeout.ts";
 
 export interface SilenceWatchOptions {
   /** Maximum time without activity, in ms. */

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { AgentEvent, TextDetail } from "../../agents/runtime/agent-runtime.ts";
-import { splitText } from "../../wire/split-text.ts";
+import { splitText } from "../../core/util/split-text.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
 import { PacedUpdates, type ToolCallChange } from "./paced-updates.ts";

@@ -1,8 +1,8 @@
 import type { Cost, HistoryMessage } from "../../../generated/gateway/types.ts";
 import type { Conversation, ConversationEvent } from "../../agents/runtime/agent-runtime.ts";
-import { addCost } from "../../storage/session-totals.ts";
-import type { Storage } from "../../storage/storage.ts";
-import { readLinkedFile } from "../../workspace/kept-files.ts";
+import { addCost } from "../../core/storage/session-totals.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { readLinkedFile } from "../../files/workspace/kept-files.ts";
 import { readConversationEvents } from "./conversation-events.ts";
 import { countMessagesBefore, type Query, readHistoryBefore, readTurnStartAt } from "./history.ts";
 

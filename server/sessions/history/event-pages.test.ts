@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../testing/test-gateway.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
 test("afterSeq of another epoch is ignored: the page starts at 1", async () => {
   const gateway = await startTestGateway();

@@ -1,7 +1,7 @@
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import type { SessionRef } from "../../request/call.ts";
-import type { Layout } from "../../storage/layout.ts";
-import { embedKeptFiles } from "../../workspace/kept-files.ts";
+import type { SessionRef } from "../../core/request/call.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
 import type { HistoryService } from "./history-service.ts";
 
 const PAGE_EVENTS = 1000;

@@ -1,9 +1,9 @@
 import type { GetEventsReceived, GetHistoryReceived, HistoryHandlers } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEvent, HistoryMessage } from "../../../generated/gateway/types.ts";
-import { payloads } from "../../../log/text-frame.ts";
-import type { Call, SessionRef } from "../../request/call.ts";
-import type { Storage } from "../../storage/storage.ts";
+import { payloads } from "../../../packages/event-log/text-frame.ts";
+import type { Call, SessionRef } from "../../core/request/call.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { unlessDeleted } from "../session-not-found.ts";
 import {
   type LogRange,

@@ -2,7 +2,7 @@ import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { SESSION_MIGRATIONS } from "../../storage/schema.ts";
+import { SESSION_MIGRATIONS } from "../../core/storage/schema.ts";
 import { countMessagesBefore, type Query, readHistoryAfter, readHistoryBefore } from "./history.ts";
 
 type Fields = Record<string, unknown> & { type: string; turnId: string };

@@ -9,7 +9,7 @@ import type {
   TurnStarted,
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
-import type { SqlValue } from "../../storage/requests.ts";
+import type { SqlValue } from "../../core/storage/requests.ts";
 import { limitTurnText } from "../state/limit-event.ts";
 
 /** Runs a query on the session's database. */

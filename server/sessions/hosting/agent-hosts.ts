@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { HostedAgent } from "../../../generated/gateway/types.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
-import { podiumVariables } from "../../config/podium.ts";
+import { podiumVariables } from "../../core/config/podium.ts";
 import type { HostLink } from "./host-link.ts";
 import { HostSockets, KEPT } from "./host-sockets.ts";
 

@@ -1,6 +1,6 @@
 import type { ErrorCode, HostError, HostOutcome } from "../../../generated/gateway/types.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Call } from "./host-protocol.ts";
 
 /** Returns arguments as JSON can hold them: without those at the end that are undefined. */

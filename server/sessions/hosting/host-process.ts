@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { ModelClient } from "../../agents/ensemble/model-client.ts";
-import { readPodium } from "../../config/podium.ts";
+import { ModelClient } from "../../agents/model/model-client.ts";
+import { readPodium } from "../../core/config/podium.ts";
 import { AgentHost, type AgentHostOptions } from "./agent-host.ts";
 
 /** Turns this process into an agent host. Resolves when it listens. */

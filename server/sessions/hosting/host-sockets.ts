@@ -2,7 +2,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { chmod, lstat, mkdir, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { nullIfMissing } from "../../workspace/workspace-path.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { HostLink } from "./host-link.ts";
 import { takenSocket } from "./host-protocol.ts";
 

@@ -8,7 +8,7 @@ import type {
   UsageUpdated,
 } from "../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Query } from "../history/history.ts";
 import { usageIn } from "../state/open-turn.ts";
 

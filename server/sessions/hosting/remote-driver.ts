@@ -1,11 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
-import { StorageError } from "../../../log/storage-error.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import { AgentError, type Conversation } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
-import type { CaptureReport } from "../../workspace/file-versions.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import type { CaptureReport } from "../../files/workspace/file-versions.ts";
 import type { AgentDriver, AgentDriverOptions } from "../agent/agent-driver.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
 import type { SessionLog } from "../log/session-log.ts";

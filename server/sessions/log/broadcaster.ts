@@ -1,8 +1,8 @@
-import { LogBroadcaster, type LogSubscriber } from "../../../log/log-broadcaster.ts";
-import { payloads, textFrame } from "../../../log/text-frame.ts";
-import { Topics } from "../../../log/topics.ts";
-import { ALONE, type Gateways } from "../../foundation/gateways.ts";
-import type { Membership } from "../../request/membership.ts";
+import { LogBroadcaster, type LogSubscriber } from "../../../packages/event-log/log-broadcaster.ts";
+import { payloads, textFrame } from "../../../packages/event-log/text-frame.ts";
+import { Topics } from "../../../packages/event-log/topics.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 
 /** Receives the events of sessions and the messages to a tenant. */
 export interface Subscriber extends LogSubscriber {

@@ -1,7 +1,7 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../observability/logger.ts";
-import type { SessionRef } from "../../request/call.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { SessionRef } from "../../core/request/call.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { unlessDeleted } from "../session-not-found.ts";
 
 const REPLAY_FAILURE = {

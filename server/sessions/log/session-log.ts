@@ -1,11 +1,11 @@
 import { type DurableEventBody, logHead, serializeDurable } from "../../../generated/gateway/serializers.ts";
-import type { EventLog } from "../../../log/event-log.ts";
-import { SECTION } from "../../../log/journal-format.ts";
-import { Log } from "../../../log/log.ts";
-import { wellFormedJson } from "../../../log/well-formed-json.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
-import type { Origin } from "../../storage/journal-entry.ts";
-import type { KeptAnswer } from "../../storage/kept-answer.ts";
+import type { EventLog } from "../../../packages/event-log/event-log.ts";
+import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { Log } from "../../../packages/event-log/log.ts";
+import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { KeptAnswer } from "../../core/storage/kept-answer.ts";
 
 /** Sequence number and timestamp assigned to an appended event. */
 export interface Appended {

@@ -1,8 +1,8 @@
 import type { AnswerQuestionReceived, RunTurnReceived } from "../../../generated/gateway/handlers.ts";
-import type { Logger } from "../../observability/logger.ts";
-import { Call } from "../../request/call.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
-import type { Member } from "../../request/membership.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { Call } from "../../core/request/call.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Member } from "../../core/request/membership.ts";
 import type { Broadcaster, Subscriber } from "../log/broadcaster.ts";
 import type { SessionCall } from "../session-call.ts";
 import { sessionNotFound } from "../session-not-found.ts";

@@ -1,6 +1,6 @@
-import type { Gateways, Peer } from "../../foundation/gateways.ts";
-import { backgroundRetries, followOwner } from "../../request/follow-owner.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import { backgroundRetries, followOwner } from "../../core/request/follow-owner.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Gateways, Peer } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../session-directory.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 

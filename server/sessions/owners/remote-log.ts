@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { LogSubscriber } from "../../../log/log-broadcaster.ts";
-import type { EventSource } from "../../../log/replay.ts";
-import { GatewayError } from "../../request/gateway-error.ts";
+import type { LogSubscriber } from "../../../packages/event-log/log-broadcaster.ts";
+import type { EventSource } from "../../../packages/event-log/replay.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { BackgroundSessions } from "./background-sessions.ts";
 import type { SessionKey } from "./owner-calls.ts";
 

@@ -2,12 +2,12 @@ import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { OfficialClient } from "../../acp/testing/official-client.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { Layout } from "../../storage/layout.ts";
-import type { TestClient } from "../../testing/test-client.ts";
-import { startTestGateway } from "../../testing/test-gateway.ts";
-import { StagedRestore } from "../../workspace/staged-restore.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { StagedRestore } from "../../files/workspace/staged-restore.ts";
+import type { TestClient } from "../../test/fixtures/test-client.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 
 /** Contents by path; null deletes a file. */
 type Files = Readonly<Record<string, string | null>>;

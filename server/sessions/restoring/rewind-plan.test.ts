@@ -6,12 +6,12 @@ import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileChanged, TurnComplete } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../storage/layout.ts";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { temporaryFolder } from "../../testing/temporary-folder.ts";
-import { TestClient } from "../../testing/test-client.ts";
-import { fileSystemTime } from "../../workspace/earlier-state.ts";
-import { Work } from "../../workspace/testing/work.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { fileSystemTime } from "../../files/workspace/earlier-state.ts";
+import { Work } from "../../files/workspace/testing/work.ts";
+import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
 
 /** Runs a turn with a shell command. Returns its ID, and its changes as `path change earlier`. */
 async function run(work: Work, command: string): Promise<{ turnId: string; changes: string[] }> {

@@ -1,12 +1,12 @@
 import { readFile, stat } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Layout } from "../../storage/layout.ts";
-import { IgnoredFolders, readRules } from "../../workspace/ignored-folders.ts";
-import { presentFile } from "../../workspace/present-files.ts";
-import type { RestoreTarget } from "../../workspace/staged-restore.ts";
-import { hashOf } from "../../workspace/version-blobs.ts";
-import { listFolder, statWorkspaceEntry } from "../../workspace/workspace.ts";
-import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../../workspace/workspace-path.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { IgnoredFolders, readRules } from "../../files/workspace/ignored-folders.ts";
+import { presentFile } from "../../files/workspace/present-files.ts";
+import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
+import { hashOf } from "../../files/workspace/version-blobs.ts";
+import { listFolder, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../../files/workspace/workspace-path.ts";
 import type { Query } from "../history/history.ts";
 import { type ChangedFile, filesChangedAfter, hadSkippedFiles, type TurnStart } from "./rewind-queries.ts";
 

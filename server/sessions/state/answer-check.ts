@@ -1,5 +1,5 @@
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
-import { invalidField } from "../../request/gateway-error.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
 import type { OpenRequest } from "./session-state.ts";
 
 /**

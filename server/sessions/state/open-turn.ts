@@ -1,6 +1,6 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { TurnUsage } from "../../../generated/gateway/types.ts";
-import { omitUndefined } from "../../foundation/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { NO_WORK, type OpenWork, trackWork } from "./open-work.ts";
 import type { OpenRequest } from "./session-state.ts";
 

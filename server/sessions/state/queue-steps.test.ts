@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { type Input, step } from "./session-machine.ts";
 import { initialState, type SessionState } from "./session-state.ts";
 

@@ -1,4 +1,4 @@
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { StepBuilder } from "./session-state.ts";
 
 /* Steps of the state machine for queued turns. */

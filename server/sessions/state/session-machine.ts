@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentCommand } from "../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import {
   abandonStart,
   activate,

@@ -6,8 +6,8 @@ import type { AgentCommand, PermissionRequested, QuestionRequested, SessionStatu
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
-import { truncate } from "../../security/error-message.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { limitTurnText } from "./limit-event.ts";
 import { endingsOf, NO_WORK, type OpenWork } from "./open-work.ts";
 

@@ -1,6 +1,6 @@
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
-import { invalidField } from "../../request/gateway-error.ts";
-import { truncate } from "../../security/error-message.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { truncate } from "../../core/security/error-message.ts";
 
 /** Settings to change. Omitted ones stay unchanged. */
 export interface SettingsChange {

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import { SESSION_STATUS_MOVES } from "../../../generated/gateway/state-machines.ts";
-import type { AcceptedTurn } from "../../storage/accepted-turn.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { type Input, step } from "../state/session-machine.ts";
 import { type Effect, initialState, type SessionState } from "../state/session-state.ts";
 

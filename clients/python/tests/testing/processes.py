@@ -112,7 +112,7 @@ class ServerProcess:
 
 class GatewayProcess(ServerProcess):
     def command(self) -> list[str]:
-        return [node(), str(ROOT / "server/testing/serve-with-parent.js")]
+        return [node(), str(ROOT / "server/test/fixtures/serve-with-parent.js")]
 
     def environment(self) -> dict[str, str]:
         return {"PORT": str(self.port), "DATA_DIR": str(self.data_dir)}

@@ -5,7 +5,7 @@ import { advance, prepend } from "./advance.ts";
 import { EMPTY_VIEW, type TurnItem } from "./session-view.ts";
 import { type EventBody, logAfter, logOf } from "./testing/log-of.ts";
 
-const RELEASED = new URL("../../../../compatibility/released/0.1.0/expected.json", import.meta.url);
+const RELEASED = new URL("../../../../scripts/compatibility/released/0.1.0/expected.json", import.meta.url);
 
 const STARTED: EventBody = { type: "turn_started", text: "Do it", userId: "dana" };
 const OPEN = logOf(

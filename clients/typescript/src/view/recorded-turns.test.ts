@@ -4,7 +4,7 @@ import type { DurableEvent, Session } from "../generated/types.ts";
 import { advance } from "./advance.ts";
 import { EMPTY_VIEW, type TurnItem } from "./session-view.ts";
 
-/** Folders of `compatibility/released/` with logs that gateways have written. */
+/** Folders of `scripts/compatibility/released/` with logs that gateways have written. */
 const RELEASES = ["0.1.0", "registry-10"];
 
 interface Recorded {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
-import { temporaryFolder } from "../../../testing/temporary-folder.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { type AgentContext, type AgentInstance, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
 import { AcpRuntime } from "../acp-runtime.ts";
 

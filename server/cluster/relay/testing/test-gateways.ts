@@ -1,6 +1,6 @@
 import { onTestFinished } from "vitest";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
-import type { TestGatewayOptions } from "../../../testing/test-gateway.ts";
+import type { TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
 import { type CuttingProxy, startCuttingProxy } from "../../testing/cutting-proxy.ts";
 import { type ClusterGateway, startTestCluster, type TestCluster } from "../../testing/test-cluster.ts";
 

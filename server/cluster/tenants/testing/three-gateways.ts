@@ -1,5 +1,5 @@
-import { ADA, apiOf, OPERATOR } from "../../../tenants/testing/test-tenants.ts";
-import type { TestGatewayOptions } from "../../../testing/test-gateway.ts";
+import { ADA, apiOf, OPERATOR } from "../../../features/tenants/testing/test-tenants.ts";
+import type { TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
 import { startTestCluster } from "../../testing/test-cluster.ts";
 
 /** Starts three gateways whose operator is Olga. `ada` and `operator` are their REST interfaces at each gateway. */

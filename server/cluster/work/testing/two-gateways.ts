@@ -1,5 +1,5 @@
 import { expect, onTestFinished } from "vitest";
-import type { TestGateway, TestGatewayOptions } from "../../../testing/test-gateway.ts";
+import type { TestGateway, TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
 import { type ClusterGateway, startTestCluster, type TestCluster } from "../../testing/test-cluster.ts";
 
 export const ADA = "acme~ada";

@@ -1,0 +1,351 @@
+import { createHash, randomUUID } from "node:crypto";
+import { Topics } from "../../../event-log/topics.ts";
+import { notify } from "./audience.ts";
+import type { OpenLog } from "./channel.ts";
+import { Client, type RoomUser } from "./client.ts";
+import { type Received, readCursor } from "./cursor.ts";
+import { checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
+import type { Triggered } from "./event-intake.ts";
+import type { DraftEvent, RoomEvent } from "./events.ts";
+import { History, type HistoryQuery } from "./history.ts";
+import { type ErrorHandler, HookRunner } from "./hook-runner.ts";
+import type { RoomHooks } from "./hooks.ts";
+import { Inboxes } from "./inboxes.ts";
+import { CREATION_RATE } from "./limits.ts";
+import { RateWindow } from "./rate-window.ts";
+import { Retention } from "./retention.ts";
+import { isInbox, Room, roomNotFound, userOf } from "./room.ts";
+import { RoomError } from "./room-error.ts";
+import type { DefinitionStore, RoomStorage } from "./storage.ts";
+import type { PublicationClock } from "./trail.ts";
+import type { Transport } from "./wire.ts";
+
+/** Kind of what a user does with rooms. */
+export type RoomAction =
+  /** Enter rooms, and read their events. */
+  | "read"
+  /** Send events. */
+  | "write"
+  /** Create rooms, and delete those that the user has created. */
+  | "create"
+  /** See all rooms, and delete those of others. */
+  | "manage";
+
+/** Options of `Rooms`. */
+export interface RoomsOptions {
+  readonly storage: RoomStorage;
+  /** Distinguishes rooms with the same ID in one storage. */
+  readonly namespace?: string;
+  /** Stores rooms that are made at run time. Default: that of the storage, else they exist as long as the process. */
+  readonly definitions?: DefinitionStore;
+  readonly hooks?: RoomHooks;
+  /** Whether a user may do something. Called for each request. Default: everything but `manage`. */
+  readonly permits?: (user: RoomUser, action: RoomAction) => boolean;
+  /** Whether there is a user, who has an inbox. Default: any. */
+  readonly hasUser?: (userId: string) => boolean | Promise<boolean>;
+  /** Receives errors of hooks and of work in the background. */
+  readonly onError?: ErrorHandler;
+}
+
+/** A change of the rooms that exist. */
+export interface RoomChange {
+  readonly type: "created" | "updated" | "deleted";
+  readonly room: Room;
+}
+
+/** The rooms of an application or a tenant, and the clients that use them. */
+export class Rooms {
+  /** For the core. */
+  readonly clock: PublicationClock = { position: 0 };
+  /** For the core. */
+  readonly hooks: HookRunner;
+  /** For the core. */
+  readonly stored: History;
+  readonly #options: RoomsOptions;
+  readonly #definitions: DefinitionStore | undefined;
+  readonly #retention: Retention;
+  readonly #rooms = new Map<string, Room>();
+  readonly #inboxes = new Inboxes((definition) => this.#newRoom(definition, this.#logIdOf(definition.id)));
+  readonly #clients = new Set<Client>();
+  readonly #clientsOf = new Topics<Client>();
+  readonly #watchers = new Set<(change: RoomChange) => void>();
+  readonly #created = new Map<string, RateWindow>();
+  /** IDs of rooms that are being created. */
+  readonly #creating = new Set<string>();
+
+  constructor(options: RoomsOptions) {
+    this.#options = options;
+    this.#definitions = options.definitions ?? options.storage.definitions;
+    this.hooks = new HookRunner(options.hooks ?? {}, this.#onError);
+    this.stored = new History(options.storage, this.hooks);
+    this.#retention = new Retention(options.storage, this.stored, () => this.#all(), this.#onError);
+    for (const definition of this.#definitions?.all?.() ?? []) this.define(definition);
+  }
+
+  /**
+   * Adds or changes a room without storing it. Clients leave a room that they may not see any longer.
+   *
+   * @throws RoomError INVALID_REQUEST
+   */
+  define(definition: RoomDefinition): Room {
+    checkEvents(definition.events);
+    const { id, logId = this.#logIdOf(id) } = definition;
+    const known = this.#rooms.get(id);
+    if (known === undefined) return this.#add(definition, logId);
+    if (known.channel.logId !== logId) {
+      // The room was deleted and created again.
+      this.forget(id).catch((error: unknown) => this.#onError(error, "forget"));
+      return this.#add(definition, logId);
+    }
+    known.change(definition);
+    for (const client of known.clients) {
+      if (client.isGranted(id) || this.#isVisible(client.user, known)) continue;
+      notify({ type: "deleted", roomId: id }, [client.transport]);
+      client.noteRemoval(id);
+      client.leave(id);
+    }
+    this.#tell({ type: "updated", room: known });
+    this.hooks.notify("onUpdated", known);
+    return known;
+  }
+
+  /** Removes a room and its events, but not its stored definition. Clients are told first. */
+  async forget(roomId: string): Promise<void> {
+    const room = this.#rooms.get(roomId);
+    if (room === undefined) return;
+    this.#tell({ type: "deleted", room });
+    room.announce({ type: "deleted", roomId });
+    for (const client of room.clients) {
+      client.noteRemoval(roomId);
+      client.remove(roomId, false);
+    }
+    room.end();
+    this.#rooms.delete(roomId);
+    await this.#retention.forget(room);
+    this.hooks.notify("onDeleted", room);
+  }
+
+  /** Returns a room or inbox. */
+  get(roomId: string): Room | undefined {
+    return this.#rooms.get(roomId) ?? (isInbox(roomId) ? this.#inboxes.get(roomId) : undefined);
+  }
+
+  /** Returns the rooms that a user may see; all without a user. */
+  list(user?: RoomUser): Room[] {
+    return [...this.#rooms.values()].filter((room) => user === undefined || this.#isVisible(user, room));
+  }
+
+  /** Whether a user may know that a room exists. */
+  sees(user: RoomUser, room: Room): boolean {
+    return this.#permits(user, "read") && this.#isVisible(user, room);
+  }
+
+  /**
+   * Creates a room, and stores its definition.
+   *
+   * @param by null if the server creates it
+   * @throws RoomError
+   */
+  async create(room: NewRoom, by: RoomUser | null): Promise<Room> {
+    const definition = newDefinition(by === null ? room : { ...room, createdBy: by.id });
+    checkEvents(definition.events);
+    const { id, logId = randomUUID() } = definition;
+    if (by !== null) this.assertPermitted(by, "create");
+    if (this.#rooms.has(id) || this.#creating.has(id)) throw new RoomError("ROOM_EXISTS", `Room '${id}' exists already.`);
+    if (by !== null) this.#countCreation(by.id);
+    this.#creating.add(id);
+    try {
+      await this.#definitions?.create({ ...definition, logId }, by);
+    } finally {
+      this.#creating.delete(id);
+    }
+    // The store may have announced the room to all processes.
+    return this.#rooms.get(id) ?? this.define({ ...definition, logId });
+  }
+
+  /**
+   * Deletes a room, its definition and its events.
+   *
+   * @param by null if the server deletes it
+   * @throws RoomError
+   */
+  async delete(roomId: string, by: RoomUser | null): Promise<void> {
+    const { createdBy } = this.find(roomId, by).definition;
+    if (by !== null) {
+      this.assertPermitted(by, "create");
+      if (createdBy === undefined) throw new RoomError("PERMISSION_DENIED", `Room '${roomId}' is predefined. It cannot be deleted.`);
+      if (createdBy !== by.id) this.assertPermitted(by, "manage");
+    }
+    await this.#definitions?.delete(roomId, by);
+    await this.forget(roomId);
+  }
+
+  /**
+   * Sends an event on behalf of the server, or of a user without a connection.
+   *
+   * @param from ID of the sender
+   * @throws RoomError
+   * @throws StorageError
+   */
+  trigger(roomId: string, event: Omit<DraftEvent, "from">, from = "system"): Promise<Triggered> {
+    return this.find(roomId, null).intake.send({ ...event, from });
+  }
+
+  /** Removes the old events of a room now, for example those that an earlier process has left. Does nothing if it does not exist. */
+  async prune(roomId: string): Promise<void> {
+    const room = this.get(roomId);
+    if (room !== undefined) await this.#retention.pruneNow(room);
+  }
+
+  /** Reads stored events, newest first. @throws RoomError */
+  history(roomId: string, query: HistoryQuery = {}): Promise<RoomEvent[]> {
+    return this.stored.read(this.find(roomId, null), query);
+  }
+
+  /**
+   * Calls a function for each event of a room once it is committed.
+   *
+   * @param event name; `*` for all
+   * @returns a function that ends it
+   * @throws RoomError ROOM_NOT_FOUND
+   */
+  on(roomId: string, event: string, handler: (event: RoomEvent) => void): () => void {
+    const { listeners } = this.find(roomId, null).channel;
+    const listener = { event, handler };
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+  }
+
+  /** Calls a function when a room is created, changed or about to be deleted. Returns a function that ends it. */
+  watch(watcher: (change: RoomChange) => void): () => void {
+    this.#watchers.add(watcher);
+    return () => void this.#watchers.delete(watcher);
+  }
+
+  /**
+   * Adds a connection. Call its `close` when it ends.
+   *
+   * @param greet called before the application learns of the client
+   */
+  connect(transport: Transport, user: RoomUser, greet?: (client: Client) => void): Client {
+    const client = new Client(this, transport, user);
+    this.#clients.add(client);
+    this.#clientsOf.add(user.id, client);
+    greet?.(client);
+    if (this.#clients.has(client)) this.hooks.notify("onConnected", client);
+    return client;
+  }
+
+  clients(): Iterable<Client> {
+    return this.#clients;
+  }
+
+  /** Returns the connections of a user. */
+  clientsOf(userId: string): readonly Client[] {
+    return [...this.#clientsOf.of(userId)];
+  }
+
+  /** Ends work in the background. Resolves when all events are committed. */
+  async close(): Promise<void> {
+    this.#retention.stop();
+    await Promise.all(Array.from(this.#openLogs(), ({ log }) => log.whenPersisted()));
+    for (const { channel } of this.#all()) channel.close();
+    await this.#options.storage.close?.();
+  }
+
+  /** Removes a connection that has ended. For the core. */
+  disconnect(client: Client): void {
+    if (!this.#clients.delete(client)) return;
+    // First, so that the application can still find the rooms of the user.
+    this.hooks.notify("onDisconnected", client);
+    this.#clientsOf.remove(client.user.id, client);
+  }
+
+  /** Finds a room. For the core. @param user null for the server @throws RoomError ROOM_NOT_FOUND if there is none that the user may see */
+  find(roomId: string, user: RoomUser | null): Room {
+    const room = this.get(roomId);
+    if (room === undefined || (user !== null && !room.isInbox && !this.#isVisible(user, room))) throw roomNotFound(roomId);
+    return room;
+  }
+
+  /** For the core. @throws RoomError PERMISSION_DENIED */
+  assertPermitted(user: RoomUser, action: RoomAction): void {
+    if (!this.#permits(user, action)) throw new RoomError("PERMISSION_DENIED", DENIALS[action]);
+  }
+
+  /** Reads the cursor of a client. For the core. */
+  received(cursor: string): Received | null {
+    return readCursor(cursor, (epoch) => this.#openLogs().find((log) => log.epoch === epoch));
+  }
+
+  /** For the core. @throws RoomError ROOM_NOT_FOUND if the user of an inbox does not exist */
+  async assertUserOf(inbox: Room): Promise<void> {
+    const { hasUser } = this.#options;
+    if (hasUser !== undefined && !(await hasUser(userOf(inbox.id)))) throw roomNotFound(inbox.id);
+  }
+
+  readonly #onError: ErrorHandler = (error, where) => this.#options.onError?.(error, where);
+
+  #permits(user: RoomUser, action: RoomAction): boolean {
+    return this.#options.permits?.(user, action) ?? action !== "manage";
+  }
+
+  #isVisible(user: RoomUser, room: Room): boolean {
+    return room.admits(user) || this.#permits(user, "manage");
+  }
+
+  #add(definition: RoomDefinition, logId: string): Room {
+    const room = this.#newRoom(definition, logId);
+    this.#rooms.set(room.id, room);
+    this.#tell({ type: "created", room });
+    this.hooks.notify("onCreated", room);
+    return room;
+  }
+
+  #newRoom(definition: RoomDefinition, logId: string): Room {
+    const { storage } = this.#options;
+    const { clock, hooks } = this;
+    const parts = { storage, clock, hooks, stored: this.stored, onError: this.#onError };
+    return new Room(definition, logId, { ...parts, deletion: this.#retention.deletionOf(logId) });
+  }
+
+  #tell(change: RoomChange): void {
+    for (const watcher of this.#watchers) watcher(change);
+  }
+
+  /** @throws RoomError RATE_LIMITED */
+  #countCreation(userId: string): void {
+    for (const [other, window] of this.#created) if (window.isIdle) this.#created.delete(other);
+    const window = this.#created.get(userId) ?? new RateWindow(CREATION_RATE);
+    this.#created.set(userId, window);
+    window.admit("new rooms");
+  }
+
+  *#all(): Generator<Room> {
+    yield* this.#rooms.values();
+    yield* this.#inboxes.all();
+  }
+
+  *#openLogs(): Generator<OpenLog> {
+    for (const { channel } of this.#all()) if (channel.opened !== null) yield channel.opened;
+  }
+
+  /** Derives the ID of a log, so that a predefined room has the same one after a restart. */
+  #logIdOf(roomId: string): string {
+    const digest = createHash("sha256").update(JSON.stringify([this.#options.namespace ?? "", roomId]));
+    // Version 8 of RFC 9562: the content of the UUID is up to the application.
+    const hex = digest
+      .digest("hex")
+      .slice(0, 32)
+      .replace(/^(.{12})./, "$18")
+      .replace(/^(.{16})./, "$1a");
+    return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+  }
+}
+
+const DENIALS: Readonly<Record<RoomAction, string>> = {
+  read: "You may not read rooms.",
+  write: "You may not send events to rooms.",
+  create: "You may not create or delete rooms.",
+  manage: "You may only delete rooms that you have created.",
+};

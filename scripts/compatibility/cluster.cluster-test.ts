@@ -1,0 +1,27 @@
+import { execFileSync } from "node:child_process";
+import { cp, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { test } from "vitest";
+import { importFolder } from "../../server/cluster/move/import-folder.ts";
+import { startTestCluster } from "../../server/cluster/testing/test-cluster.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { postgresPrograms } from "../cluster/postgres.ts";
+import { expectData } from "./expect-data.ts";
+import { RELEASED, releasesWith } from "./releases.ts";
+
+test("the data folder of the first release moves into a cluster whole, and its sessions go on", async () => {
+  const dataDir = await temporaryFolder();
+  await cp(new URL("0.1.0/folder/", RELEASED), dataDir, { recursive: true });
+  const cluster = await startTestCluster();
+  await importFolder({ ...cluster, dataDir, report: () => undefined });
+  await expectData((await cluster.start()).url, "0.1.0");
+});
+
+test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole, and its sessions go on", async (version) => {
+  const cluster = await startTestCluster();
+  await cp(new URL(`${version}/files/`, RELEASED), cluster.filesDir, { recursive: true });
+  const input = gunzipSync(await readFile(new URL(`${version}/database.sql.gz`, RELEASED)));
+  execFileSync(join(postgresPrograms(), "psql"), ["--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", cluster.databaseUrl], { input });
+  await expectData((await cluster.start()).url, version, "expected-values.json");
+});

@@ -1,0 +1,73 @@
+import { cp, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import Database from "better-sqlite3";
+import { createLogger } from "../../server/core/observability/logger.ts";
+import { OwnIdentity } from "../../server/identity/builtin/own-identity.ts";
+
+/*
+ * Records accounts at the gateway, which later versions must open. Run it for each new version of the library that changes its tables:
+ *
+ * node scripts/compatibility/record-accounts.ts accounts-2
+ */
+
+const [, , name = ""] = process.argv;
+if (!/^accounts-\d+$/.test(name)) throw new Error("Missing name. Usage: node scripts/compatibility/record-accounts.ts accounts-2");
+const PASSWORD = "correct horse battery staple";
+const PUBLIC_URL = "http://localhost:8080";
+const folder = await mkdtemp(join(tmpdir(), "accounts-"));
+const identity = new OwnIdentity({
+  publicUrl: PUBLIC_URL,
+  folder,
+  databaseUrl: null,
+  smtpUrl: null,
+  mailFrom: "",
+  isOpen: false,
+  providerNetworks: [],
+  log: createLogger("warn"),
+  onEnded: () => undefined,
+  answers: {
+    "may-join": async () => true,
+    accept: async () => null,
+    membership: async () => null,
+    announce: async () => true,
+    count: async () => null,
+    record: async () => true,
+    tenants: async () => [],
+    companies: async () => ({ providers: [], unreadable: [], offered: [] }),
+  },
+});
+while (identity.url === null) await new Promise((resolve) => setTimeout(resolve, 50));
+
+let cookies = "";
+await post("invitation", { token: "any" });
+await post("sign-up/email", { name: "Ada", email: "ada@example.com", password: PASSWORD });
+const { totpURI } = (await post("two-factor/enable", { password: PASSWORD })) as { totpURI: string };
+const secret = new URL(totpURI).searchParams.get("secret") ?? "";
+const { TOTP } = await import("otpauth");
+await post("two-factor/verify-totp", { code: new TOTP({ secret }).generate() });
+await identity.close();
+
+const database = new Database(join(folder, "identity.db"));
+// A single file without its log, in which the code can be used again.
+database.exec("DELETE FROM used_code; PRAGMA journal_mode = DELETE; VACUUM");
+database.close();
+const out = fileURLToPath(new URL(`released/${name}`, import.meta.url));
+await rm(out, { recursive: true, force: true });
+await mkdir(out, { recursive: true });
+for (const file of ["identity.db", "secrets.json"]) await cp(join(folder, file), join(out, file));
+await writeFile(join(out, "person.json"), `${JSON.stringify({ email: "ada@example.com", secret }, null, 2)}\n`);
+await rm(folder, { recursive: true });
+
+async function post(path: string, body: object): Promise<unknown> {
+  const response = await fetch(`${identity.url}/auth/${path}`, {
+    method: "POST",
+    headers: { "content-type": "application/json", origin: PUBLIC_URL, cookie: cookies, "x-diminuendo-proxy": identity.proxyKey },
+    body: JSON.stringify(body),
+  });
+  if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`);
+  const set = response.headers.getSetCookie().map((cookie) => cookie.split(";")[0]);
+  if (set.length > 0) cookies = set.join("; ");
+  return response.json();
+}

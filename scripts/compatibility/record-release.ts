@@ -1,0 +1,100 @@
+import { existsSync } from "node:fs";
+import { cp, mkdtemp, readdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { startGateway } from "./gateway.ts";
+import { readData } from "./read-data.ts";
+import { readSurface } from "./surface.ts";
+import { ask, User } from "./user.ts";
+
+/*
+ * Records the data and names that later versions must support. Run it for each release, and with `--data` for each new format of
+ * stored data:
+ *
+ * node scripts/compatibility/record-release.ts 1.2.3
+ * node scripts/compatibility/record-release.ts --data registry-4
+ *
+ * Writes a data folder, the data that this version reads from it and, without `--data`, the names that programs use and the example
+ * programs of the SDK's README. The gateway is killed while a turn waits for an answer, so that the folder contains a journal that has
+ * not been applied.
+ */
+
+const { values: options, positionals } = parseArgs({ options: { data: { type: "boolean", default: false } }, allowPositionals: true });
+const [version] = positionals;
+if (version === undefined) throw new Error("Missing version. Usage: node scripts/compatibility/record-release.ts [--data] 1.2.3");
+const checkout = fileURLToPath(new URL("../..", import.meta.url));
+const out = fileURLToPath(new URL(`released/${version}`, import.meta.url));
+const TEXT = 'ünïcödé 👩‍👩‍👧 "quoted" \\ \u2028 עברית 漢字 \t tab\nnew line </script>';
+
+const dataDir = await mkdtemp(join(tmpdir(), "diminuendo-data-"));
+const gateway = await startGateway(checkout, dataDir);
+const user = new User(gateway.url);
+await configure(gateway.url);
+await talk("echo", TEXT, "again");
+await talk("coding-agent", "Write something", "And once more");
+await ask(gateway.url, `/sessions/${await talk("echo", "put away")}/archive`, {});
+await sendUploads();
+const id = String((await ask(gateway.url, "/sessions", { agentType: "coding-agent", name: "Killed" }))["id"]);
+await user.join(id);
+await user.run(id, "Begin", /^permission_requested$/);
+const expected = await readData(gateway.url);
+// The recovering version decides how the killed turn ends.
+expected.sessions[id] = { events: expected.sessions[id]?.events ?? [] };
+await gateway.end("SIGKILL");
+user.close();
+// The embedded Concordance exits shortly after the gateway, and empties its write-ahead log.
+while (existsSync(join(dataDir, "concordance/state.db-wal"))) await delay(50);
+await removeReserves(join(dataDir, "concordance"));
+for (const name of await readdir(dataDir)) if (name.includes("lock")) await rm(join(dataDir, name));
+
+await rm(out, { recursive: true, force: true });
+await cp(dataDir, join(out, "folder"), { recursive: true });
+await writeFile(join(out, "expected.json"), `${JSON.stringify(expected, null, 1)}\n`);
+if (!options.data) {
+  await cp(join(checkout, "clients/typescript/README.md"), join(out, "sdk.md"));
+  await writeFile(join(out, "surface.json"), `${JSON.stringify(await readSurface(), null, 1)}\n`);
+}
+await rm(dataDir, { recursive: true });
+
+/** Truncates the files of Concordance's log, which are allocated in advance. */
+async function removeReserves(folder: string): Promise<void> {
+  for (const name of await readdir(folder)) {
+    if (!name.endsWith(".wal")) continue;
+    const bytes = await readFile(join(folder, name));
+    await truncate(join(folder, name), bytes.findLastIndex((byte) => byte !== 0) + 1);
+  }
+}
+
+/** Stores data of every kind in Concordance. */
+async function configure(url: string): Promise<void> {
+  await ask(url, "/me/preferences", { preferences: { theme: "dark", text: TEXT } }, "PATCH");
+  await ask(url, "/settings", { settings: { limit: 5 } }, "PATCH");
+  await ask(url, "/projects", { name: "Project", description: TEXT });
+  const skill = new FormData();
+  skill.append("file", new Blob([`---\nname: notes\ndescription: Takes notes.\n---\n${TEXT}\n`]), "SKILL.md");
+  const { id: skillId } = await ask(url, "/skills", skill);
+  await ask(url, `/skills/${skillId}/enable`, {});
+  await ask(url, "/me/devices/phone", { name: "Phone", platform: "web", capabilities: {} }, "PUT");
+}
+
+/** Creates a session and runs some turns. */
+async function talk(agentType: string, ...texts: string[]): Promise<string> {
+  const session = await ask(gateway.url, "/sessions", { agentType, name: `${agentType}: ${texts[0]?.slice(0, 20)}`, metadata: { TEXT } });
+  await user.join(session["id"]);
+  for (const text of texts) await user.run(session["id"], text);
+  return String(session["id"]);
+}
+
+/** Uploads files, sends one with a prompt, and deletes it. */
+async function sendUploads(): Promise<void> {
+  const form = new FormData();
+  for (const name of ["kept.txt", "deleted.txt"]) form.append("file", new Blob([TEXT, name]), name);
+  const [, file] = (await ask(gateway.url, "/files", form))["items"] as { id: string }[];
+  const session = await ask(gateway.url, "/sessions", { agentType: "echo", name: "uploads" });
+  await user.join(session["id"]);
+  await user.run(session["id"], "See the file", undefined, [{ fileId: file?.id }]);
+  await ask(gateway.url, `/files/${file?.id}`, undefined, "DELETE");
+}

@@ -1,0 +1,127 @@
+import { expect, onTestFinished, test } from "vitest";
+import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
+import { AgentCatalogue } from "../catalogue.ts";
+import { checkLog } from "../testing/session-log.ts";
+import type { Reply } from "./testing/model-endpoint.ts";
+import { startEndpoint } from "./testing/start-endpoint.ts";
+
+/** Starts a gateway with a session of a model agent, and a client that has joined it. */
+async function stage(url: string, fields: Partial<EnsembleAgent> = {}, options: TestGatewayOptions = {}) {
+  const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url, model: "m", ...fields } });
+  const gateway = await startTestGateway({ catalogue, ...options });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("assistant", { name: "Named" });
+  await client.join(sessionId);
+  return { gateway, client, sessionId };
+}
+
+/** A promise that a test resolves. */
+const gate = () => Promise.withResolvers<void>();
+
+test("a model agent answers, and its next request holds the conversation, also after a restart of the gateway", async () => {
+  const image = { name: "a.png", mimeType: "image/png", data: "cGljdHVyZQ==" };
+  const endpoint = await startEndpoint("openai", (_, index) => ({
+    steps: [{ thought: "They greet me." }, { text: "Hello" }, { text: ` number ${index}` }],
+    usage: { input: 100, cached: 60, output: 7 },
+  }));
+  const { gateway, client, sessionId } = await stage(endpoint.url);
+  const attachments = [image];
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Hi", attachments }, "ack");
+  expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_complete", finalText: "Hello number 0", stopReason: "end_turn" });
+  const events = client.eventsOf(sessionId);
+  checkLog(events);
+  const tokens = { inputTokens: 100, cachedInputTokens: 60, outputTokens: 7 };
+  expect(events).toContainEqual(expect.objectContaining({ type: "usage.updated", ...tokens, models: [{ model: "m", ...tokens }] }));
+  await gateway.close();
+
+  const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });
+  const restarted = await (await startTestGateway({ catalogue, dataDir: gateway.dataDir })).connect();
+  await restarted.join(sessionId);
+  expect(await restarted.runTurn(sessionId, "And again?")).toMatchObject({ finalText: "Hello number 1" });
+  expect(endpoint.requests[1]?.body.messages.slice(1)).toEqual([
+    {
+      role: "user",
+      content: [
+        { type: "text", text: "Hi" },
+        { type: "image_url", image_url: { url: `data:image/png;base64,${image.data}` } },
+      ],
+    },
+    { role: "assistant", content: "Hello number 0" },
+    { role: "user", content: "And again?" },
+  ]);
+});
+
+test("a stopped turn closes the request, and keeps the text so far", async () => {
+  const endpoint = await startEndpoint("openai", () => ({ steps: [{ text: "Once" }, { until: new Promise(() => undefined) }] }));
+  const { client, sessionId } = await stage(endpoint.url);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Tell" }, "ack");
+  await client.next("text_delta");
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_stopped", partialText: "Once" });
+  await endpoint.requests[0]?.closed;
+});
+
+test("guidance reaches the model within the turn", async () => {
+  const steered = gate();
+  const replies: Reply[] = [{ steps: [{ text: "One. " }, { until: steered.promise }] }, { steps: [{ text: "Two." }] }];
+  const endpoint = await startEndpoint("openai", (_, index) => replies[index] ?? {});
+  const { client, sessionId } = await stage(endpoint.url);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Count" }, "ack");
+  await client.next("text_delta");
+  await client.request({ type: "steer", sessionId, content: "Go on" }, "ack");
+  steered.resolve();
+  expect(await client.turnEnd(turnId)).toMatchObject({ finalText: "One. Two." });
+  expect(endpoint.requests[1]?.body.messages.at(-1)).toEqual({ role: "user", content: "Go on" });
+});
+
+test("80 turns that fail or are stopped leave no unhandled rejection, and no trace of the key", async () => {
+  const unhandled: unknown[] = [];
+  const note = (reason: unknown) => unhandled.push(reason);
+  process.on("unhandledRejection", note);
+  onTestFinished(() => void process.off("unhandledRejection", note));
+  process.env["TEST_MODEL_KEY"] = "marker-77ab01";
+  onTestFinished(() => void delete process.env["TEST_MODEL_KEY"]);
+  const replies: readonly Reply[] = [
+    { status: 401, body: '{"error":{"message":"marker-77ab01"}}' },
+    { status: 400, body: '{"error":{"message":"marker-77ab01"}}' },
+    { steps: [{ text: "a" }, { error: "marker-77ab01" }] },
+    { steps: [{ text: "a" }, { until: new Promise(() => undefined) }] },
+  ];
+  const endpoint = await startEndpoint("openai", (_, index) => replies[index % replies.length] ?? {});
+  const lines: string[] = [];
+  const logging: TestGatewayOptions = { logLevel: "trace", logTo: (line) => lines.push(line) };
+  const staged = await stage(endpoint.url, { apiKey: "TEST_MODEL_KEY" }, logging);
+  const { gateway, sessionId } = staged;
+  let { client } = staged;
+  for (let turn = 0; turn < 80; turn++) {
+    // A connection may send 60 messages in 10 s.
+    if (turn % 20 === 0) {
+      client = await gateway.connect();
+      await client.join(sessionId);
+    }
+    const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Go" }, "ack");
+    if (turn % replies.length === replies.length - 1) {
+      await client.next("text_delta", (event) => event.turnId === turnId);
+      await client.request({ type: "stop_turn", sessionId }, "ack");
+    }
+    expect(["turn_error", "turn_stopped"]).toContain((await client.turnEnd(turnId)).type);
+  }
+  expect(unhandled).toEqual([]);
+  expect(endpoint.requests[0]?.headers.authorization).toBe("Bearer marker-77ab01");
+  expect(JSON.stringify(client.eventsOf(sessionId)) + lines.join("")).not.toContain("marker-77ab01");
+});
+
+test("/ready names a model whose endpoint has failed several times, and the gateway stays ready", async () => {
+  const endpoint = await startEndpoint("openai", () => ({ status: 500, headers: { "retry-after": "0" } }));
+  const { gateway, client, sessionId } = await stage(endpoint.url);
+  const stateOf = async () => {
+    const response = await gateway.request("GET", "/ready");
+    const { checks } = (await response.json()) as { checks: { name: string; status: string }[] };
+    return [response.status, checks.find(({ name }) => name === "model of assistant")?.status];
+  };
+  expect(await stateOf()).toEqual([200, "ok"]);
+  for (let turn = 0; turn < 2; turn++) expect(await client.runTurn(sessionId, "Go")).toMatchObject({ code: "AGENT_UNAVAILABLE" });
+  expect(endpoint.requests).toHaveLength(5);
+  await expect.poll(stateOf).toEqual([200, "failed"]);
+});

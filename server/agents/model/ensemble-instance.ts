@@ -1,0 +1,134 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import { SecretValues } from "../../core/security/secret-values.ts";
+import { whenNotHeld } from "../../core/util/work-guard.ts";
+import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
+import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
+import type { AgentState } from "./agent-state.ts";
+import { ContextWindow, summaryMessage } from "./context-window.ts";
+import { createTools, TOOL_GROUPS } from "./create-tools.ts";
+import { expectedUsage } from "./expected-usage.ts";
+import { instructionsFor } from "./instructions.ts";
+import type { ModelClient } from "./model-client.ts";
+import type { ModelEndpoint } from "./model-request.ts";
+import { earlierMessages, promptMessage } from "./session-messages.ts";
+import type { ToolSet } from "./tool-set.ts";
+import { TurnLoop } from "./turn-loop.ts";
+import { withoutSecrets } from "./without-secrets.ts";
+
+/** Bytes of the log that are read for each token of the model's context. A token has about four characters. */
+const BYTES_PER_TOKEN = 8;
+
+export interface EnsembleInstanceOptions {
+  readonly entry: EnsembleAgent;
+  readonly endpoint: ModelEndpoint;
+  readonly models: ModelClient;
+  readonly context: AgentContext;
+  readonly state: AgentState;
+  /** Absolute path of the workspace, with symbolic links resolved. */
+  readonly root: string;
+}
+
+/** A model agent of one session. The conversation is in the session's log, so that nothing is lost when the agent ends. */
+export class EnsembleInstance implements AgentInstance {
+  readonly exited: Promise<TurnFailure | null>;
+  readonly #exit: (failure: TurnFailure | null) => void;
+  readonly #options: EnsembleInstanceOptions;
+  readonly #tools: ToolSet;
+  readonly #modes: ReturnType<typeof createTools>["modes"];
+  #turn: TurnLoop | null = null;
+  /** Settles when the last turn has ended. */
+  #running: Promise<unknown> = Promise.resolve();
+
+  constructor(options: EnsembleInstanceOptions) {
+    const { promise, resolve } = Promise.withResolvers<TurnFailure | null>();
+    this.exited = promise;
+    this.#exit = resolve;
+    this.#options = options;
+    const { entry, context, root, state } = options;
+    const { tools: groups = TOOL_GROUPS, contextTokens = LIMITS.modelContext } = entry;
+    const { tools, modes } = createTools({ context, root, groups, contextTokens, state });
+    this.#tools = withoutSecrets(tools, new SecretValues(context.provisions.secrets));
+    this.#modes = modes;
+    this.#reportSettings();
+  }
+
+  prompt(input: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
+    const { entry, endpoint, models } = this.#options;
+    const instructions = this.#instructions();
+    const turn = new TurnLoop({
+      tools: this.#tools,
+      output,
+      model: entry.model,
+      request: async (part, reader, signal) => {
+        const request = { ...part, endpoint, instructions, outputTokens: entry.outputTokens ?? null };
+        // Cancels the turn if its credits do not cover the request.
+        await output.ready(expectedUsage(request));
+        await whenNotHeld();
+        signal.throwIfAborted();
+        return models.request(request, reader, signal);
+      },
+    });
+    this.#turn = turn;
+    const outcome = this.#run(turn, input, output);
+    this.#running = outcome.catch(() => undefined);
+    return outcome;
+  }
+
+  cancel(): void {
+    this.#turn?.cancel();
+  }
+
+  steer(content: string): void {
+    this.#turn?.steer(content);
+  }
+
+  async setMode(modeId: string): Promise<void> {
+    await this.#modes.set(modeId);
+    this.#reportSettings();
+  }
+
+  async close(): Promise<void> {
+    this.cancel();
+    await this.#running;
+    await this.#tools.close();
+    this.#exit(null);
+  }
+
+  async kill(): Promise<void> {
+    this.cancel();
+    await this.#tools.close();
+    this.#exit(null);
+  }
+
+  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
+    const { entry, context, root, state } = this.#options;
+    const { contextTokens = LIMITS.modelContext } = entry;
+    const { text, seq } = state.fields.summary ?? { text: null, seq: 0 };
+    const earlier = await earlierMessages(context.conversation, seq, contextTokens * BYTES_PER_TOKEN);
+    const prompt = await promptMessage(input, root, output);
+    const summary = text === null ? undefined : summaryMessage(text);
+    // MCP servers may take a minute to start.
+    const tools = await Promise.race([this.#tools.list(), turn.cancelled]);
+    if (tools === null) return { kind: "cancelled" };
+    const window = new ContextWindow(new Map([...earlier.turns, [prompt, earlier.lastSeq + 1]]), summary, {
+      contextTokens,
+      fixedUnits: this.#instructions().length + JSON.stringify(tools).length,
+      state,
+      ask: (question) => turn.answer(question),
+      warn: context.warn,
+    });
+    return turn.run([...(summary === undefined ? [] : [summary]), ...earlier.messages, prompt], window);
+  }
+
+  #instructions(): string {
+    const { entry, context } = this.#options;
+    const { tools = TOOL_GROUPS, instructions = "" } = entry;
+    return [instructionsFor(tools), instructions, context.provisions.instructions].filter((part) => part !== "").join("\n\n");
+  }
+
+  #reportSettings(): void {
+    const { tools = TOOL_GROUPS } = this.#options.entry;
+    this.#options.context.settingsChanged({ modes: tools.length === 0 ? null : this.#modes.modes, options: [] });
+  }
+}

@@ -1,0 +1,99 @@
+import type { McpServer } from "@agentclientprotocol/sdk";
+import {
+  type CallToolResult,
+  Client,
+  type Tool as McpTool,
+  SSEClientTransport,
+  StreamableHTTPClientTransport,
+  type Transport,
+} from "@modelcontextprotocol/client";
+import { restrictedStreamingFetch } from "../../../core/security/restricted-fetch.ts";
+import type { Environment } from "../../process/process-environment.ts";
+import { ProcessTransport } from "./process-transport.ts";
+
+/** Maximum time in ms until a server is ready. `npx` may have to download it first. */
+const START_MS = 60_000;
+/** Maximum time in ms without an answer or a report of progress during a call. */
+const CALL_MS = 10 * 60_000;
+/** Maximum time in ms for a server to leave its connection. */
+const CLOSE_MS = 3_000;
+
+export interface McpServerPlace {
+  /** Absolute path of the workspace, in which servers run. */
+  readonly root: string;
+  /** Variables of servers that run as programs. */
+  readonly environment: Environment;
+  /** Private addresses and ranges in which servers with a URL may be. */
+  readonly networks: readonly string[];
+}
+
+/** A connection to an MCP server. */
+export class McpConnection {
+  readonly name: string;
+  readonly tools: readonly McpTool[];
+  readonly #client: Client;
+  #isOpen = true;
+
+  private constructor(name: string, client: Client, tools: readonly McpTool[]) {
+    this.name = name;
+    this.#client = client;
+    this.tools = tools;
+    client.onclose = () => {
+      this.#isOpen = false;
+    };
+  }
+
+  /**
+   * Starts a server or connects to it, and reads its tools.
+   *
+   * @param signal aborting it ends the attempt
+   * @throws Error if the server is not usable
+   */
+  static async open(server: McpServer, place: McpServerPlace, signal: AbortSignal): Promise<McpConnection> {
+    const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {} });
+    try {
+      await client.connect(transportTo(server, place), { timeout: START_MS, signal });
+      const { tools } =
+        client.getServerCapabilities()?.tools === undefined
+          ? { tools: [] }
+          : await client.listTools(undefined, { timeout: START_MS, signal });
+      return new McpConnection(server.name, client, tools);
+    } catch (error) {
+      await client.close().catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Whether the server is still connected. */
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** @throws Error if the server does not answer, or rejects the call */
+  call(name: string, input: Record<string, unknown>, signal: AbortSignal): Promise<CallToolResult> {
+    return this.#client.callTool(
+      { name, arguments: input },
+      { signal, timeout: CALL_MS, resetTimeoutOnProgress: true, onprogress: () => undefined },
+    );
+  }
+
+  async close(): Promise<void> {
+    const late = new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref());
+    await Promise.race([this.#client.close().catch(() => undefined), late]);
+  }
+}
+
+function transportTo(server: McpServer, { root, environment, networks }: McpServerPlace): Transport {
+  if (!("type" in server)) {
+    const { command, args, env } = server;
+    return new ProcessTransport({ command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false });
+  }
+  // The transports follow redirects within the origin only, each by another call of `fetch`.
+  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch: restrictedStreamingFetch(networks) };
+  const url = new URL(server.url);
+  return server.type === "sse" ? new SSEClientTransport(url, options) : new StreamableHTTPClientTransport(url, options);
+}
+
+function valuesOf(list: readonly { readonly name: string; readonly value: string }[]): Record<string, string> {
+  return Object.fromEntries(list.map(({ name, value }) => [name, value]));
+}

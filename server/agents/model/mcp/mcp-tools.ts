@@ -1,0 +1,119 @@
+import type { McpServer } from "@agentclientprotocol/sdk";
+import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/client";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { textOfContent, toolContent } from "../../acp/content-blocks.ts";
+import { keepLargeMedia } from "../../acp/media.ts";
+import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import type { ToolDescription, ToolImage } from "../tool-set.ts";
+import type { ToolSource } from "../tools/agent-tools.ts";
+import { startOf, withNote } from "../tools/result-text.ts";
+import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "../tools/tool.ts";
+import { McpConnection, type McpServerPlace } from "./mcp-connection.ts";
+import { toolNames } from "./tool-names.ts";
+
+export interface McpToolsOptions extends McpServerPlace {
+  readonly servers: readonly McpServer[];
+  readonly keepFile: AgentContext["keepFile"];
+  readonly warn: AgentContext["warn"];
+  /** Maximum length of a result. */
+  readonly resultUnits: number;
+}
+
+/**
+ * The tools of a session's MCP servers. Connects to all of them before the first request to the model. A server that fails is left out,
+ * and its tools fail if it ends later.
+ */
+export class McpTools implements ToolSource {
+  readonly #options: McpToolsOptions;
+  readonly #closed = new AbortController();
+  #opening: Promise<readonly McpConnection[]> | undefined;
+  #tools: readonly Tool[] | undefined;
+
+  constructor(options: McpToolsOptions) {
+    this.#options = options;
+  }
+
+  async tools(): Promise<readonly Tool[]> {
+    this.#opening ??= this.#open();
+    const connections = await this.#opening;
+    this.#tools ??= this.#toolsOf(connections);
+    return this.#tools;
+  }
+
+  async close(): Promise<void> {
+    this.#closed.abort();
+    const connections = (await this.#opening) ?? [];
+    await Promise.all(connections.map((connection) => connection.close()));
+  }
+
+  async #open(): Promise<readonly McpConnection[]> {
+    const { servers, warn } = this.#options;
+    const opened = await Promise.all(
+      servers.map((server) =>
+        McpConnection.open(server, this.#options, this.#closed.signal).catch((error: unknown) => {
+          // Only the name, because addresses and headers may contain secrets.
+          warn("an MCP server of a session is not available", { name: server.name, reason: reasonOf(error) });
+          return null;
+        }),
+      ),
+    );
+    return opened.filter((connection) => connection !== null);
+  }
+
+  #toolsOf(connections: readonly McpConnection[]): Tool[] {
+    const found = connections.flatMap((connection) => connection.tools.map((tool) => ({ connection, tool })));
+    const names = toolNames(found.map(({ connection, tool }) => [connection.name, tool.name]));
+    return found.map(({ connection, tool }, index) => this.#toolOf(connection, tool, names[index] ?? tool.name));
+  }
+
+  #toolOf(connection: McpConnection, tool: McpTool, name: string): Tool {
+    const title = `${tool.title ?? tool.annotations?.title ?? tool.name} (${connection.name})`;
+    const inputSchema = tool.inputSchema as ToolDescription["inputSchema"];
+    return {
+      description: { name, description: tool.description ?? title, inputSchema },
+      kind: "other",
+      title,
+      prepare: async (input, run): Promise<ToolAction> => {
+        if (!isRecord(input)) throw new ToolFailure("The input is not valid. Call the tool again with a JSON object.");
+        return {
+          title,
+          permission: {
+            group: "commands",
+            subject: `mcp\0${connection.name}\0${tool.name}`,
+            sessionLabel: "Allow this tool in this session",
+          },
+          run: () => this.#call(connection, tool.name, input, run),
+        };
+      },
+    };
+  }
+
+  async #call(connection: McpConnection, name: string, input: Record<string, unknown>, { signal }: ToolRun): Promise<ToolOutcome> {
+    if (!connection.isOpen) throw new ToolFailure(`The MCP server ${connection.name} has ended. Go on without its tools.`);
+    const result = await connection.call(name, input, signal).catch((error: unknown) => {
+      throw new ToolFailure(`The MCP server ${connection.name} did not run the tool: ${reasonOf(error)}`);
+    });
+    const { text, content, images } = await this.#outcomeOf(result);
+    if (result.isError === true) throw new ToolFailure(text === "" ? "The tool failed." : text, content);
+    return { text: text === "" ? "The tool returned nothing." : text, images, content };
+  }
+
+  async #outcomeOf({ content: blocks, structuredContent }: CallToolResult): Promise<Required<ToolOutcome>> {
+    const { root, keepFile, resultUnits } = this.#options;
+    const items = blocks.map((content) => ({ type: "content", content }));
+    await keepLargeMedia({ content: items }, keepFile);
+    const content = toolContent(root, items);
+    const complete = textOfContent(content) || (structuredContent === undefined ? "" : JSON.stringify(structuredContent));
+    const text = startOf(complete, resultUnits);
+    const images = blocks.flatMap((block): ToolImage[] => (block.type === "image" ? [{ mimeType: block.mimeType, data: block.data }] : []));
+    return {
+      text: withNote(text, text.length < complete.length ? "The result was too long. Only its start is shown." : ""),
+      images,
+      content,
+    };
+  }
+}
+
+function reasonOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

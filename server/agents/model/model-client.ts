@@ -1,0 +1,114 @@
+import { Worker } from "node:worker_threads";
+import { AgentError } from "../runtime/agent-runtime.ts";
+import type { FromModelThread, ModelAnswer, ModelEnd, ModelFailure, ModelPart, ModelRequest, ToModelThread } from "./model-request.ts";
+
+const ENTRY = new URL("../../core/storage/thread-entry.js", import.meta.url);
+const MODULE = new URL("./model.worker.ts", import.meta.url);
+/** Processed text is reported in steps of this size, in UTF-16 units. */
+const REPORT_UNITS = 64 * 1024;
+
+/** A request to a model has failed. */
+export class ModelError extends AgentError {
+  /** Whether the conversation exceeds the model's context. */
+  readonly isTooLong: boolean;
+
+  constructor({ isTooLong, ...failure }: ModelFailure) {
+    super(failure, { isSafe: true });
+    this.isTooLong = isTooLong;
+  }
+}
+
+/** Receives the parts of an answer. */
+export interface PartReader {
+  /** Called with parts in their order. */
+  read(parts: readonly ModelPart[]): void;
+  /** Resolves when the reader accepts more. */
+  ready(): Promise<void>;
+}
+
+interface PendingRequest {
+  readonly reader: PartReader;
+  readonly settle: (end: ModelEnd) => void;
+  /** Processed text that was not reported to the thread. */
+  units: number;
+}
+
+/** Sends requests to language models from a thread of its own, which it starts when the first one is sent. */
+export class ModelClient {
+  #worker: Worker | undefined;
+  readonly #pending = new Map<number, PendingRequest>();
+  #nextId = 1;
+  #unavailable: ReadonlySet<string> = new Set();
+
+  /** Endpoints whose last requests have failed, by base URL. They receive fewer requests at present. */
+  get unavailable(): ReadonlySet<string> {
+    return this.#unavailable;
+  }
+
+  /**
+   * Sends a request to a model.
+   *
+   * @param signal aborting it closes the connection to the endpoint
+   * @throws ModelError
+   */
+  async request(request: ModelRequest, reader: PartReader, signal: AbortSignal): Promise<ModelAnswer> {
+    const id = this.#nextId++;
+    const end = new Promise<ModelEnd>((settle) => this.#pending.set(id, { reader, settle, units: 0 }));
+    const cancel = () => this.#post({ type: "cancel", id });
+    try {
+      this.#post({ type: "request", id, request });
+      if (signal.aborted) cancel();
+      signal.addEventListener("abort", cancel);
+      const ended = await end;
+      if ("failure" in ended) throw new ModelError(ended.failure);
+      return ended.answer;
+    } finally {
+      signal.removeEventListener("abort", cancel);
+      this.#pending.delete(id);
+    }
+  }
+
+  /** Ends the thread. Running requests fail. */
+  async close(): Promise<void> {
+    await this.#worker?.terminate();
+  }
+
+  #post(message: ToModelThread): void {
+    this.#worker ??= this.#start();
+    this.#worker.postMessage(message);
+  }
+
+  #start(): Worker {
+    const worker = new Worker(ENTRY, { workerData: { module: MODULE.href } });
+    // The connections of the clients keep the gateway running.
+    worker.unref();
+    worker.on("message", (message: FromModelThread) => this.#receive(message));
+    const end = () => {
+      if (this.#worker === worker) this.#worker = undefined;
+      const failure = { code: "AGENT_FAILED", message: "The gateway's thread for models has exited.", isTooLong: false } as const;
+      for (const { settle } of this.#pending.values()) settle({ failure });
+    };
+    worker.on("error", end);
+    worker.on("exit", end);
+    return worker;
+  }
+
+  #receive({ parts, ends, unavailable }: FromModelThread): void {
+    if (unavailable !== null) this.#unavailable = new Set(unavailable);
+    for (const [id, read] of parts) {
+      const pending = this.#pending.get(id);
+      if (pending === undefined) continue;
+      pending.reader.read(read);
+      pending.units += read.reduce((units, part) => units + ("text" in part ? part.text.length : 0), 0);
+      if (pending.units >= REPORT_UNITS) void this.#report(id, pending);
+    }
+    for (const [id, end] of ends) this.#pending.get(id)?.settle(end);
+  }
+
+  async #report(id: number, pending: PendingRequest): Promise<void> {
+    const { units } = pending;
+    pending.units = 0;
+    await pending.reader.ready();
+    this.#post({ type: "taken", id, units });
+  }
+}

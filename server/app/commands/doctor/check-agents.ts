@@ -1,0 +1,58 @@
+import type { AcpAgent, AgentConfig, EnsembleAgent } from "../../../../generated/gateway/types.ts";
+import { isProgram } from "../../../agents/agent-problems.ts";
+import { readAgentsFile } from "../../../agents/agents-file.ts";
+import { ASSISTANT, assistantFor } from "../../../agents/default-assistant.ts";
+import { ConfigError } from "../../../core/config/environment.ts";
+import type { Env } from "../../../core/config/variables.ts";
+import type { Finding } from "./finding.ts";
+
+/** Checks the file of agents, and whether their programs exist. */
+export async function checkAgents(file: string | null, env: Env): Promise<Finding[]> {
+  if (file === null) {
+    const assistant = assistantFor(env);
+    if (assistant !== null) return checkModel(ASSISTANT, assistant, env);
+    const message = "Only the built-in demo agents are available.";
+    const remedy =
+      "Set ANTHROPIC_API_KEY or OPENAI_API_KEY for an assistant. docs/agents.md shows how to add Claude, Codex, Gemini and others.";
+    return [{ check: "agents", status: "ok", message, remedy }];
+  }
+  let agents: Record<string, AgentConfig>;
+  try {
+    agents = await readAgentsFile(file);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return error.problems.map((message) => ({ check: "agents", status: "failed", message }));
+  }
+  return (await Promise.all(Object.entries(agents).map(([name, agent]) => checkAgent(name, agent, env)))).flat();
+}
+
+async function checkAgent(name: string, agent: AgentConfig, env: Env): Promise<Finding[]> {
+  if (agent.runtime === "demo") return [{ check: "agents", status: "ok", message: `${name} is built in.` }];
+  if (agent.runtime === "ensemble") return checkModel(name, agent, env);
+  if (agent.runtime === "podium") return checkOnPodium(name, env);
+  const { command } = agent;
+  if (!(await isProgram(command, env["PATH"] ?? ""))) {
+    const remedy = "Install it, or correct its `command` in AGENTS_FILE.";
+    return [{ check: "agents", status: "warning", message: `${name} cannot start: there is no program ${command}.`, remedy }];
+  }
+  const missing = missingVariables(agent, env);
+  if (missing.length === 0) return [{ check: "agents", status: "ok", message: `${name} has its program.` }];
+  const message = `${name} is to receive variables that are not set: ${missing.join(", ")}.`;
+  return [{ check: "agents", status: "warning", message, remedy: "Set them in the gateway's environment if the agent needs them." }];
+}
+
+/** Checks the key of a model agent. Sends nothing to its endpoint. */
+function checkModel(name: string, { apiKey, model }: EnsembleAgent, env: Env): Finding[] {
+  if (apiKey === undefined || env[apiKey]) return [{ check: "agents", status: "ok", message: `${name} uses the model ${model}.` }];
+  const message = `${name} starts only for tenants with the credential ${apiKey}: the variable of this name is not set.`;
+  return [{ check: "agents", status: "warning", message, remedy: "Set it in the gateway's environment, or store the credential." }];
+}
+
+function checkOnPodium(name: string, env: Env): Finding[] {
+  if (env["PODIUM_URL"]) return [{ check: "agents", status: "ok", message: `${name} runs on Podium.` }];
+  return [{ check: "agents", status: "failed", message: `${name} runs on Podium, but PODIUM_URL is not set.` }];
+}
+
+function missingVariables({ passEnv = [] }: AcpAgent, env: Env): string[] {
+  return passEnv.filter((variable) => !env[variable]);
+}

@@ -1,0 +1,60 @@
+import { once } from "node:events";
+import { createServer } from "node:net";
+import type { Readiness } from "../../../../generated/gateway/types.ts";
+import type { Config } from "../../../core/config/environment.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import type { Finding } from "./finding.ts";
+
+/** Time limit for the answer of a program that uses the port, in ms. Longer than the checks of `/ready` take. */
+const ANSWER_MS = 4000;
+/** Addresses that stand for all interfaces. */
+const EVERYWHERE: Readonly<Record<string, string>> = { "0.0.0.0": "127.0.0.1", "::": "::1" };
+
+/** Checks whether the gateway can listen. If one is running, reports its dependencies. */
+export async function checkPort({ host, port }: Pick<Config, "host" | "port">): Promise<Finding[]> {
+  const problem = await listeningProblem(host, port);
+  if (problem === null) return [{ check: "port", status: "ok", message: `Port ${port} on ${host} is free.` }];
+  if (problem !== "EADDRINUSE") {
+    const remedy = problem === "EACCES" ? "Set PORT to 1024 or more." : "Set HOST to an address of this machine.";
+    return [{ check: "port", status: "failed", message: `The gateway cannot listen on ${host}, port ${port}: ${problem}.`, remedy }];
+  }
+  const address = EVERYWHERE[host] ?? host;
+  const url = `http://${address.includes(":") ? `[${address}]` : address}:${port}`;
+  const readiness = await readinessOf(url);
+  if (readiness === null) {
+    const message = `Another program uses port ${port} on ${host}.`;
+    return [{ check: "port", status: "failed", message, remedy: "Stop it, or set PORT to another port." }];
+  }
+  return [{ check: "port", status: "ok", message: `A gateway is running at ${url}.` }, ...readiness.checks.map(dependency)];
+}
+
+function dependency({ name, status, required, reason }: Readiness["checks"][number]): Finding {
+  if (status === "ok") return { check: name, status: "ok", message: `The running gateway reaches its ${name}.` };
+  const message = `The running gateway reports a problem with its ${name}${reason === undefined ? "." : `: ${reason}`}`;
+  return { check: name, status: required ? "failed" : "warning", message, remedy: "Its log has the cause." };
+}
+
+/** Returns the error code of an attempt to listen; null if it succeeded. */
+async function listeningProblem(host: string, port: number): Promise<string | null> {
+  const server = createServer();
+  try {
+    server.listen(port, host);
+    await once(server, "listening");
+    return null;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code ?? String(error);
+  } finally {
+    server.close();
+  }
+}
+
+/** Returns the state of the gateway at an address; null if another program answers, or none. */
+async function readinessOf(url: string): Promise<Readiness | null> {
+  try {
+    const response = await fetch(`${url}/ready`, { signal: AbortSignal.timeout(ANSWER_MS), redirect: "error" });
+    const body: unknown = await response.json();
+    return isRecord(body) && Array.isArray(body["checks"]) ? (body as unknown as Readiness) : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,48 @@
+import { ConcordanceClient } from "#concordance-client";
+import type { Config } from "../../../core/config/environment.ts";
+import { IssuerKeys } from "../../../identity/people/auth/issuer-keys.ts";
+import type { Finding } from "./finding.ts";
+
+/** Time limit of the configuration store, in ms. */
+const STORE_MS = 3000;
+
+/** Checks whether the configuration store answers. */
+export async function checkStore({ concordance }: Pick<Config, "concordance">): Promise<Finding> {
+  if (concordance === null) return { check: "store", status: "ok", message: "The gateway starts a configuration store of its own." };
+  const { addresses, apiKey } = concordance;
+  const client = new ConcordanceClient({ addresses, apiKey, timeoutMs: STORE_MS });
+  try {
+    await client.status({ consistency: "linearizable" });
+    return { check: "store", status: "ok", message: `The configuration store at ${addresses.join(", ")} answers.` };
+  } catch (error) {
+    const message = `The configuration store at ${addresses.join(", ")} cannot be used: ${(error as Error).message}`;
+    return { check: "store", status: "warning", message, remedy: "Start it, or correct CONCORDANCE_URL and CONCORDANCE_API_KEY." };
+  } finally {
+    client.close();
+  }
+}
+
+/** Configuration of how people sign in. */
+type SignInConfig = Pick<Config, "devMode" | "authUrl" | "jwksUrl" | "namedIssuers" | "builtinIdentity">;
+
+/** Checks whether the keys of each token issuer can be fetched. Without another issuer than the gateway, there is nothing to check. */
+export async function checkIssuers({ devMode, authUrl, jwksUrl, namedIssuers, builtinIdentity }: SignInConfig): Promise<Finding[]> {
+  if (devMode || authUrl === null) {
+    const message =
+      builtinIdentity === null
+        ? "Development mode: everyone on this machine is the owner, without a token."
+        : `People have their accounts at the gateway, and sign in at ${builtinIdentity.publicUrl}.`;
+    return [{ check: "sign-in", status: "ok", message }];
+  }
+  return Promise.all([{ authUrl, jwksUrl }, ...namedIssuers].map(checkIssuer));
+}
+
+async function checkIssuer({ authUrl, jwksUrl }: { authUrl: string; jwksUrl: string | null }): Promise<Finding> {
+  try {
+    await new IssuerKeys({ issuer: authUrl, jwksUrl, onProblem: () => undefined, clock: () => performance.now() }).check();
+    return { check: "sign-in", status: "ok", message: `The keys of the token issuer ${authUrl} can be fetched.` };
+  } catch (error) {
+    const remedy = "Correct AUTH_URL or JWKS_URL. docs/identity-providers.md has the values of common providers.";
+    return { check: "sign-in", status: "failed", message: (error as Error).message, remedy };
+  }
+}

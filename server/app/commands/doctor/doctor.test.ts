@@ -1,0 +1,83 @@
+import { once } from "node:events";
+import { chmod, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { checkAgents } from "./check-agents.ts";
+import { checkDisk, spaceFinding } from "./check-disk.ts";
+import { checkPort } from "./check-port.ts";
+import { checkIssuers, checkStore } from "./check-services.ts";
+
+const MIB = 1024 * 1024;
+const host = "127.0.0.1";
+
+/** A web server that is no gateway. */
+async function otherProgram(): Promise<number> {
+  const server = createServer((_request, response) => response.end("hello"));
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, host), "listening");
+  return (server.address() as AddressInfo).port;
+}
+
+test("a port is free, used by a gateway, or used by something else", async () => {
+  expect(await checkPort({ host, port: 0 })).toMatchObject([{ status: "ok" }]);
+  const { url } = await startTestGateway();
+  const running = await checkPort({ host, port: Number(new URL(url).port) });
+  expect(running[0]).toEqual({ check: "port", status: "ok", message: `A gateway is running at ${url}.` });
+  expect(running.slice(1).map(({ check, status }) => [check, status])).toContainEqual(["storage", "ok"]);
+  expect(await checkPort({ host, port: await otherProgram() })).toMatchObject([
+    { status: "failed", remedy: expect.stringContaining("PORT") },
+  ]);
+});
+
+test("an agent needs its program and its variables", async () => {
+  const folder = await temporaryFolder();
+  const file = join(folder, "agents.json");
+  await writeFile(join(folder, "helper"), "#!/bin/sh\n");
+  await chmod(join(folder, "helper"), 0o755);
+  const agents = { whole: { passEnv: ["KEY"] }, keyless: { passEnv: ["OTHER"] }, missing: { command: "no-such-program" } };
+  const entries = Object.entries(agents).map(([name, fields]) => [name, { runtime: "acp", command: "helper", ...fields }]);
+  await writeFile(file, JSON.stringify(Object.fromEntries(entries)));
+  const findings = await checkAgents(file, { PATH: `/nowhere:${folder}`, KEY: "k" });
+  expect(findings.map(({ status }) => status)).toEqual(["ok", "warning", "warning"]);
+  expect(findings.map(({ message }) => message).join()).toMatch(/OTHER[\s\S]*no-such-program/);
+  expect(await checkAgents(join(folder, "none.json"), {})).toMatchObject([
+    { status: "failed", message: expect.stringContaining("ENOENT") },
+  ]);
+  expect(await checkAgents(null, {})).toMatchObject([{ status: "ok" }]);
+});
+
+test("a data folder that does not exist yet has the space of the one above it", async () => {
+  const folder = await temporaryFolder();
+  expect((await checkDisk(join(folder, "a/b"))).message).toContain(join(folder, "a/b"));
+  expect(spaceFinding("/data", 1024 * MIB).status).toBe("ok");
+  expect(spaceFinding("/data", 1024 * MIB - 1).status).toBe("warning");
+  expect(spaceFinding("/data", 100 * MIB).status).toBe("warning");
+  expect(spaceFinding("/data", 100 * MIB - 1)).toMatchObject({ status: "failed", message: "/data has 99 MiB of free space." });
+});
+
+test("a store or an issuer that cannot be reached is named", async () => {
+  const address = `127.0.0.1:${await otherProgram()}`;
+  expect(await checkStore({ concordance: null })).toMatchObject({ status: "ok" });
+  expect(await checkStore({ concordance: { addresses: [address], apiKey: "dev" } })).toMatchObject({
+    status: "warning",
+    message: expect.stringContaining(address),
+  });
+  expect(await checkIssuers({ devMode: true, authUrl: null, jwksUrl: null, namedIssuers: [], builtinIdentity: null })).toMatchObject([
+    { status: "ok" },
+  ]);
+  const builtinIdentity = { publicUrl: "https://agents.example.com", smtpUrl: null, isOpen: false, providerNetworks: [], mailFrom: "" };
+  const own = await checkIssuers({ devMode: false, authUrl: null, jwksUrl: null, namedIssuers: [], builtinIdentity });
+  expect(own).toMatchObject([{ status: "ok", message: expect.stringContaining(builtinIdentity.publicUrl) }]);
+  const issuer = await checkIssuers({
+    devMode: false,
+    authUrl: `http://${address}`,
+    jwksUrl: null,
+    namedIssuers: [],
+    builtinIdentity: null,
+  });
+  expect(issuer).toMatchObject([{ status: "failed", message: expect.stringContaining(address) }]);
+});

@@ -1,0 +1,47 @@
+import { styleText } from "node:util";
+import { type Config, ConfigError, readConfig } from "../../../core/config/environment.ts";
+import { checkAgents } from "./check-agents.ts";
+import { checkDisk } from "./check-disk.ts";
+import { checkPort } from "./check-port.ts";
+import { checkRooms } from "./check-rooms.ts";
+import { checkIssuers, checkStore } from "./check-services.ts";
+import type { Finding } from "./finding.ts";
+
+const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
+
+const findings = await examine(process.env);
+const isHealthy = findings.every(({ status }) => status !== "failed");
+if (process.argv.includes("--json")) process.stdout.write(`${JSON.stringify({ ok: isHealthy, findings }, null, 2)}\n`);
+else process.stdout.write(findings.map(lines).join(""));
+process.exitCode = isHealthy ? 0 : 1;
+
+/** Checks everything that the gateway needs, with its environment variables. */
+async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
+  const runtime: Finding = { check: "runtime", status: "ok", message: `Node.js ${process.version} on ${process.platform}.` };
+  let config: Config;
+  try {
+    config = readConfig(env);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    // The other checks need a valid environment.
+    return [runtime, ...error.problems.map((message): Finding => ({ check: "environment", status: "failed", message }))];
+  }
+  const environment: Finding = { check: "environment", status: "ok", message: "The environment variables are valid." };
+  const { cluster } = config;
+  const results = await Promise.all([
+    checkPort(config),
+    checkIssuers(config),
+    checkAgents(config.agentsFile, env),
+    checkRooms(config.roomsFile),
+    // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
+    cluster !== null && config.concordance === null ? [] : checkStore(config),
+    checkDisk(config.dataDir),
+    cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster)),
+  ]);
+  return [runtime, environment, ...results.flat()];
+}
+
+function lines({ status, message, remedy }: Finding): string {
+  const [colour, mark] = MARKS[status];
+  return `${styleText(colour, mark)} ${message}\n${remedy === undefined ? "" : `  ${remedy}\n`}`;
+}

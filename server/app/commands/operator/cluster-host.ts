@@ -1,0 +1,33 @@
+import type { Cluster } from "../../../cluster/cluster.ts";
+import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
+import { PostgresAccounts } from "../../../identity/provider/store/postgres-accounts.ts";
+import { CommandFailure } from "./command-failure.ts";
+import { COMMANDS } from "./commands.ts";
+import { checkedTenant, type Host } from "./host.ts";
+import type { OperatorAnswer, OperatorRequest } from "./operator-command.ts";
+
+/** Runs a command of `diminuendo operator` in a gateway of a cluster, so that its changes reach all gateways. */
+export async function answerOperator(cluster: Cluster, platform: PlatformDatabase, request: OperatorRequest): Promise<OperatorAnswer> {
+  const command = COMMANDS.get(request.name);
+  if (command === undefined) return { failure: "The gateway does not know this command. Use the version that it runs." };
+  try {
+    return { outcome: await command(hostOf(cluster, platform), request) };
+  } catch (error) {
+    if (!(error instanceof CommandFailure)) throw error;
+    return { failure: error.message };
+  }
+}
+
+function hostOf({ storage, config }: Cluster, platform: PlatformDatabase): Host {
+  const { layout } = storage;
+  return {
+    platform,
+    accounts: async () => new PostgresAccounts(config.databaseUrl),
+    tenant: (tenantId) => checkedTenant(layout, tenantId),
+    async changeRegistry(tenantId, statements) {
+      if (!storage.hasRegistry(tenantId)) throw new CommandFailure(`Nobody has used the tenant ${tenantId}. Sign in there once.`);
+      await storage.transact({ kind: "registry", tenantId }, statements);
+    },
+    close: () => undefined,
+  };
+}

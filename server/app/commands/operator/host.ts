@@ -1,0 +1,106 @@
+import { existsSync, readdirSync } from "node:fs";
+import { join, resolve } from "node:path";
+import Database from "better-sqlite3";
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { HostDatabase } from "../../../core/platform/host-database.ts";
+import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
+import { runStatements } from "../../../core/storage/apply-changes.ts";
+import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import { Layout } from "../../../core/storage/layout.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import { openSharedPlatform, openSharedRegistry } from "../../../core/storage/shared-database.ts";
+import { identityFolder } from "../../../identity/builtin/identity-folder.ts";
+import { FIRST_TENANT } from "../../../identity/builtin/operators.ts";
+import type { Accounts } from "../../../identity/provider/store/account-store.ts";
+import { DATABASE_FILE, SqliteAccounts } from "../../../identity/provider/store/sqlite-accounts.ts";
+import { CommandFailure } from "./command-failure.ts";
+
+/** The data folder of a gateway on this host. */
+export interface Host {
+  readonly platform: PlatformDatabase;
+  /**
+   * Opens the database of people's accounts.
+   *
+   * @throws CommandFailure if there is none
+   */
+  accounts(): Promise<Accounts>;
+  /**
+   * Returns a tenant, by default that of a new gateway.
+   *
+   * @throws CommandFailure if it does not exist
+   */
+  tenant(tenantId: string | null): string;
+  /**
+   * Changes the registry of a tenant in one transaction.
+   *
+   * @throws CommandFailure if nobody has used the tenant with this version of the gateway
+   */
+  changeRegistry(tenantId: string, statements: readonly Statement[]): Promise<void>;
+  close(): void;
+}
+
+/** @throws CommandFailure if the folder cannot be used */
+export function openHost(dataDir: string): Host {
+  const layout = new Layout(resolve(dataDir));
+  const database = openPlatform(layout);
+  return {
+    platform: new HostDatabase(database),
+    accounts: async () => openAccounts(layout),
+    tenant: (tenantId) => checkedTenant(layout, tenantId),
+    changeRegistry: async (tenantId, statements) => changeRegistry(layout, tenantId, statements),
+    close: () => database.close(),
+  };
+}
+
+function openPlatform(layout: Layout): OpenDatabase {
+  if (!existsSync(layout.platform)) {
+    if (existsSync(join(layout.root, "gateway-id"))) {
+      throw new CommandFailure(
+        `${layout.root} belongs to a gateway of a cluster. Set DATABASE_URL, FILES_DIR and PEER_KEY as it has them.`,
+      );
+    }
+    throw new CommandFailure(
+      `There is no data of a gateway in ${layout.root}, or this user may not read it. Name the gateway's folder with --data-dir or DATA_DIR, and start the gateway at least once.`,
+    );
+  }
+  try {
+    return openSharedPlatform(layout);
+  } catch (error) {
+    if (!(error instanceof StorageError)) throw error;
+    const remedy = "Start it with this version once.";
+    throw new CommandFailure(`The gateway that used ${layout.root} last has another version than this command. ${remedy}`);
+  }
+}
+
+function changeRegistry(layout: Layout, tenantId: string, statements: readonly Statement[]): void {
+  const unused = `Nobody has used the tenant ${tenantId} with this version of the gateway. Sign in there once.`;
+  if (!existsSync(layout.registry(tenantId))) throw new CommandFailure(unused);
+  let registry: OpenDatabase;
+  try {
+    registry = openSharedRegistry(layout, tenantId);
+  } catch (error) {
+    throw error instanceof StorageError ? new CommandFailure(unused) : error;
+  }
+  try {
+    registry.transaction(() => runStatements(registry, statements));
+  } finally {
+    registry.close();
+  }
+}
+
+function openAccounts({ root }: Layout): Accounts {
+  const path = join(identityFolder(root), DATABASE_FILE);
+  if (!existsSync(path)) throw new CommandFailure("This gateway has no accounts of its own: people sign in at another provider.");
+  return new SqliteAccounts(new Database(path, { fileMustExist: true }));
+}
+
+/** See `Host.tenant`. */
+export function checkedTenant({ tenants }: Layout, named: string | null): string {
+  const tenantId = named ?? FIRST_TENANT;
+  const known = existsSync(tenants) ? readdirSync(tenants).sort() : [];
+  // A new gateway has no tenant yet.
+  if (known.includes(tenantId) || (known.length === 0 && tenantId === FIRST_TENANT)) return tenantId;
+  throw new CommandFailure(
+    `There is no tenant ${JSON.stringify(tenantId)}. Choose one with --tenant: ${known.join(", ") || FIRST_TENANT}.`,
+  );
+}

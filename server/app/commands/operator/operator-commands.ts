@@ -1,0 +1,110 @@
+import { readFact } from "../../../core/platform/facts.ts";
+import { joinLink } from "../../../core/platform/join-link.ts";
+import { OperatorInvitations } from "../../../core/platform/operator-invitations.ts";
+import { listOperators, readJournal, removeOperator, storeOperatorEmail } from "../../../core/platform/operator-store.ts";
+import { BY_HOST, platformEvent } from "../../../core/platform/platform-entry.ts";
+import { createRecovery, releaseAddress, unlinkAccount } from "../../../identity/provider/account-recovery.ts";
+import type { Accounts } from "../../../identity/provider/store/account-store.ts";
+import { columns } from "./columns.ts";
+import { CommandFailure } from "./command-failure.ts";
+import type { Host } from "./host.ts";
+import type { OperatorCommand } from "./operator-command.ts";
+
+/** Number of entries of the journal that are printed. */
+const SHOWN_ENTRIES = 1000;
+
+const NO_ACCOUNTS =
+  "This gateway has no accounts of its own, so people sign in at another provider. To change that, start it without AUTH_URL and with PUBLIC_URL.";
+
+/** Creates a link for an operator in place of the one before. */
+export const invite: OperatorCommand = async ({ platform, tenant }, { tenantId: named }) => {
+  const tenantId = tenant(named);
+  const publicUrl = await readFact(platform, "publicUrl");
+  if (publicUrl === null) throw new CommandFailure(NO_ACCOUNTS);
+  const { token, expiresAt } = await new OperatorInvitations(platform, Date.now).create(tenantId, BY_HOST);
+  const link = joinLink(publicUrl, token);
+  const notice = `Whoever opens this link first becomes an operator, and owner of the tenant ${tenantId}. It works for 24 hours; earlier links do not work any more.`;
+  return { text: link, notice, json: { link, tenantId, expiresAt: new Date(expiresAt).toISOString() } };
+};
+
+/** Creates a link by which somebody sets a new password, in place of the one before. */
+export const recover: OperatorCommand = async (host, { argument: email }) => {
+  const publicUrl = await readFact(host.platform, "publicUrl");
+  if (publicUrl === null) throw new CommandFailure(NO_ACCOUNTS);
+  const create = (accounts: Accounts) => createRecovery(accounts, email, Date.now());
+  const { userId, token, expiresAt } = await changeAccount(host, email, "account.recovery_created", create);
+  const link = `${publicUrl}/reset-password#${token}`;
+  const notice = `Pass this link on to ${JSON.stringify(email)}. It sets a new password, removes passkeys and codes, and signs all devices out. It works once, for 24 hours.`;
+  return { text: link, notice, json: { link, userId, expiresAt: new Date(expiresAt).toISOString() } };
+};
+
+/** Removes the links of an account to users of providers. */
+export const unlink: OperatorCommand = async (host, { argument: email }) => {
+  const { userId } = await changeAccount(host, email, "account.unlinked", (accounts) => unlinkAccount(accounts, email));
+  const notice = `The next person whose company's provider reports ${JSON.stringify(email)} as verified gets this account, with its roles.`;
+  return { text: "", notice, json: { userId, unlinked: true } };
+};
+
+/** Takes the address from an account. */
+export const release: OperatorCommand = async (host, { argument: email }) => {
+  const { userId, placeholder } = await changeAccount(host, email, "account.address_released", (accounts) =>
+    releaseAddress(accounts, email),
+  );
+  await storeOperatorEmail(host.platform, userId, placeholder);
+  const notice = `${JSON.stringify(email)} is free for a new account. The former one has the address ${placeholder}, and stays a member of its tenants until their owners remove it.`;
+  return { text: "", notice, json: { userId, email: placeholder } };
+};
+
+/** Lists the operators. */
+export const listAll: OperatorCommand = async ({ platform }) => {
+  const operators = await listOperators(platform);
+  const json = operators.map(({ createdAt, ...operator }) => ({ ...operator, createdAt: new Date(createdAt).toISOString() }));
+  if (operators.length === 0) return { text: "", notice: "No operators. Invite one with: diminuendo operator invite", json };
+  return { text: columns([["ADDRESS", "SINCE"], ...operators.map(({ email, createdAt }) => [email, dayOf(createdAt)])]), notice: "", json };
+};
+
+/** Removes an operator by address. */
+export const remove: OperatorCommand = async ({ platform }, { argument: email }) => {
+  const operator = (await listOperators(platform)).find((one) => one.email.toLowerCase() === email.toLowerCase());
+  if (operator === undefined || !(await removeOperator(platform, operator.userId, BY_HOST, Date.now()))) {
+    throw new CommandFailure(`There is no operator with the address ${JSON.stringify(email)}.`);
+  }
+  const notice = "Removed the operator, who stays a member of their tenants. Owners can remove members.";
+  return { text: "", notice, json: { userId: operator.userId, removed: true } };
+};
+
+/** Prints what operators did. */
+export const journal: OperatorCommand = async ({ platform }) => {
+  const entries = await readJournal(platform, SHOWN_ENTRIES);
+  const json = entries.map(({ time, ...entry }) => ({ ...entry, time: new Date(time).toISOString() }));
+  if (entries.length === 0) return { text: "", notice: "Nothing has happened yet.", json };
+  const rows = entries.map(({ time, actor, type, subject, data }) => [
+    new Date(time).toISOString().slice(0, 19).replace("T", " "),
+    actor,
+    type,
+    [subject, ...Object.values(data)].join(" "),
+  ]);
+  return { text: columns([["TIME (UTC)", "BY", "WHAT", "OF"], ...rows]), notice: "", json };
+};
+
+/**
+ * Changes the account of an address, and records that in the operators' journal.
+ *
+ * @throws CommandFailure if `change` finds no account
+ */
+async function changeAccount<Changed extends { readonly userId: string }>(
+  { platform, accounts }: Host,
+  email: string,
+  type: "account.recovery_created" | "account.unlinked" | "account.address_released",
+  change: (accounts: Accounts) => Promise<Changed | null>,
+): Promise<Changed> {
+  const database = await accounts();
+  const changed = await change(database).finally(() => database.close());
+  if (changed === null) throw new CommandFailure(`There is no account with the address ${JSON.stringify(email)}.`);
+  await platform.transact([platformEvent(BY_HOST, { type, subject: `accounts/${changed.userId}`, data: {} }, Date.now())]);
+  return changed;
+}
+
+function dayOf(time: number): string {
+  return new Date(time).toISOString().slice(0, 10);
+}

@@ -1,0 +1,32 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { readFact } from "../../../core/platform/facts.ts";
+import { readProcess } from "../../gateway-process.ts";
+import { CommandFailure } from "../operator/command-failure.ts";
+import { openHost } from "../operator/host.ts";
+import { signalGateway } from "../operator/signal-gateway.ts";
+
+/** Time in which a gateway has to be back, in ms. */
+const PATIENCE_MS = 60_000;
+const PAUSE_MS = 50;
+
+/**
+ * Lets the gateway of a data folder start again, and waits until it is back.
+ *
+ * @throws CommandFailure if none runs, or it does not come back
+ */
+export async function restartGateway(dataDir: string): Promise<void> {
+  const before = await readProcess(dataDir);
+  signalGateway(dataDir, before ?? (await readFormerRecord(dataDir)), "SIGUSR2");
+  const deadline = performance.now() + PATIENCE_MS;
+  while ((await readProcess(dataDir)) === before) {
+    if (performance.now() > deadline)
+      throw new CommandFailure("The gateway was told to restart, but is not back after 60 seconds. See its log.");
+    await delay(PAUSE_MS);
+  }
+}
+
+/** Returns the record of the process where earlier versions keep it. */
+async function readFormerRecord(dataDir: string): Promise<string | null> {
+  const host = openHost(dataDir);
+  return readFact(host.platform, "process").finally(() => host.close());
+}

@@ -1,0 +1,93 @@
+import { resolve } from "node:path";
+import { withPasswordFile } from "../util/password-file.ts";
+import type { Env } from "./variables.ts";
+
+/** Configuration of a gateway that is one of several. */
+export interface ClusterConfig {
+  /** Connection URL of PostgreSQL, for `PostgresClient`. It includes `DATABASE_PASSWORD_FILE`. */
+  readonly databaseUrl: string;
+  /** Folder that all gateways share. */
+  readonly filesDir: string;
+  /** Secret with which gateways authenticate to each other. */
+  readonly peerKey: string;
+  readonly peerHost: string;
+  readonly peerPort: number;
+  /** URL at which other gateways reach this one; null if it follows from host and port. */
+  readonly peerUrl: string | null;
+  /** Time without a beat after which other gateways take over, in ms. */
+  readonly takeoverMs: number;
+}
+
+const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"];
+/** Default of `PEER_KEY` in dev mode. */
+export const DEV_KEY = "dev";
+const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
+const SHORTEST_KEY = 32;
+const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
+
+/** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
+export function readCluster(env: Env, { devMode, host }: { devMode: boolean; host: string }, problems: string[]): ClusterConfig | null {
+  const ofValues: string[] = [];
+  const values = VARIABLES.map((name) => plain(env, name, ofValues));
+  const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
+  const passwordFile = plain(env, "DATABASE_PASSWORD_FILE", ofValues);
+  if (!env["DATABASE_URL"]) return null;
+  problems.push(...ofValues);
+  const mistake = mistakeIn(DATABASE_URL);
+  if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
+  else if (passwordFile && HAS_PASSWORD.test(DATABASE_URL)) {
+    problems.push("DATABASE_PASSWORD_FILE: must not be set while DATABASE_URL has a password. Remove the password from the URL.");
+  }
+  if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
+  const peerKey = PEER_KEY || DEV_KEY;
+  if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
+    problems.push(`PEER_KEY: must be at least ${SHORTEST_KEY} printable ASCII characters without spaces, the same for all gateways.`);
+  }
+  const peerHost = (PEER_HOST || host).replace(/^\[(.+)\]$/, "$1");
+  if (devMode && peerHost !== host && peerKey.length < SHORTEST_KEY) {
+    problems.push(`PEER_HOST: requires a PEER_KEY of at least ${SHORTEST_KEY} characters, also in dev mode.`);
+  }
+  const peerPort = wholeNumber(PEER_PORT || "0");
+  if (!(peerPort <= 65535)) problems.push("PEER_PORT: must be a number from 0 to 65535; 0 selects a free port.");
+  if (PEER_URL && !(/^http:\/\/[^/?#@]+\/?$/i.test(PEER_URL) && URL.canParse(PEER_URL))) {
+    problems.push("PEER_URL: must be an http URL without a path, like http://10.0.0.7:8081.");
+  }
+  if (PEER_URL && peerPort === 0 && !devMode) problems.push("PEER_PORT: must be set together with PEER_URL, to the port that it leads to.");
+  const takeoverMs = TAKEOVER_TIME ? wholeNumber(TAKEOVER_TIME) : TAKEOVER_MS.initial;
+  if (!(takeoverMs >= TAKEOVER_MS.least && takeoverMs <= TAKEOVER_MS.most)) {
+    problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
+  }
+  const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
+  const databaseUrl = passwordFile ? withPasswordFile(DATABASE_URL, resolve(passwordFile)) : DATABASE_URL;
+  return { databaseUrl, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+}
+
+/** Reads a variable without the blanks around it. Rejects quotes and comments, which `docker run --env-file` and `kubectl` pass on. */
+function plain(env: Env, name: string, problems: string[]): string {
+  const [text = "", comment] = (env[name] ?? "").trim().split(/\s+#/);
+  if (comment !== undefined) problems.push(`${name}: must not be followed by a comment. Put that on a line of its own.`);
+  if (!/^(["']).*\1$/.test(text)) return text;
+  problems.push(`${name}: must not be in quotes. Remove them; they have become a part of the value.`);
+  return text.slice(1, -1);
+}
+
+/** Returns the mistake in the URL of a database; null if there is none. It never repeats the URL, which can contain a password. */
+function mistakeIn(text: string): string | null {
+  const invalid = "must name a database of PostgreSQL at one host, like postgres://user:password@db.example.com/diminuendo.";
+  const unencoded = "must have / ? # % @ in user and password as %2F %3F %23 %25 %40.";
+  const [, authority, rest = ""] = /^postgres(?:ql)?:\/\/([^/?#]*)(.*)$/is.exec(text) ?? [];
+  if (authority === undefined) return invalid;
+  // A part of the password would be taken for the host or the database, and appear in the log. Only parameters may have an @.
+  if (rest.replace(/^\/[^?@]*\?\w+=[^#]*$/, "").includes("@")) return unencoded;
+  if (!URL.canParse(text.replace("@/", "@localhost/")) || /,[^@]*$/.test(authority)) return invalid;
+  try {
+    decodeURIComponent(authority);
+    return null;
+  } catch {
+    return unencoded;
+  }
+}
+
+function wholeNumber(text: string): number {
+  return /^\d+$/.test(text) ? Number(text) : Number.NaN;
+}

@@ -1,0 +1,34 @@
+import { ROLES } from "../../../generated/gateway/permissions.ts";
+import type { Role } from "../../../generated/gateway/types.ts";
+import { type AuthenticationConfig, readAuthentication } from "./authentication.ts";
+import { type BuiltinIdentityConfig, readBuiltinIdentity } from "./builtin-identity.ts";
+import { type MailConfig, readMail } from "./mail.ts";
+import type { Env } from "./variables.ts";
+
+/** Configuration of authentication and of new users. */
+export interface IdentityConfig extends AuthenticationConfig {
+  /** Role assigned to new users with a valid token; null to reject them. */
+  autoJoinRole: Role | null;
+  /** The gateway's own identity provider; null if people sign in elsewhere, or not at all. */
+  builtinIdentity: BuiltinIdentityConfig | null;
+  /** Null if the gateway sends no mail. */
+  mail: MailConfig | null;
+}
+
+/** Reads `AUTH_*`, `JWKS_URL`, `AUTO_JOIN_ROLE`, the mail server, and the settings of the gateway's own identity provider. */
+export function readIdentity(env: Env, devMode: boolean, problems: string[]): IdentityConfig {
+  const authentication = readAuthentication(env, problems);
+  const mail = readMail(env, problems);
+  const builtinIdentity = readBuiltinIdentity(env, { devMode, authUrl: authentication.authUrl, mail }, problems);
+  if (!devMode && authentication.authUrl === null && builtinIdentity === null) {
+    problems.push("AUTH_URL: is missing. Set it to the issuer of your tokens, for instance https://login.example.com.");
+  }
+  return { ...authentication, autoJoinRole: autoJoinRole(env, problems), builtinIdentity, mail };
+}
+
+function autoJoinRole(env: Env, problems: string[]): Role | null {
+  const text = env["AUTO_JOIN_ROLE"] || "member";
+  if (text === "none") return null;
+  if (!ROLES.includes(text as Role)) problems.push(`AUTO_JOIN_ROLE: must be one of ${ROLES.join(", ")}, none.`);
+  return text as Role;
+}

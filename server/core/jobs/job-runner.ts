@@ -1,0 +1,312 @@
+import { randomUUID } from "node:crypto";
+import type { Change } from "../storage/requests.ts";
+import type { Storage } from "../storage/storage.ts";
+import { ALONE, type Gateways } from "../util/gateways.ts";
+import { type JobDefinition, JobError, LaterError } from "./job.ts";
+import { newsOf } from "./job-news.ts";
+import { endsAttempt, nextJob, postponeJob, RUNNING, reviveJob, type TakenJob, takeJobs, takeOver } from "./job-store.ts";
+import { type AttemptResult, RunningJob, type RunningJobOptions } from "./running-job.ts";
+import { SharedJobs } from "./shared-jobs.ts";
+import { TenantJobs } from "./tenant-jobs.ts";
+
+export interface JobRunnerOptions {
+  readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "onChange">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
+  /** Logs a failure that is not reported to a client. */
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+  /** Reports an attempt that begins. The returned function reports its end. */
+  readonly onAttempt?: (type: string, delayMs: number | null) => (outcome: AttemptResult["outcome"]) => void;
+  /** Whether the jobs of a tenant may run. True by default. */
+  readonly isActive?: (tenantId: string) => boolean;
+  /** See `RunningJobOptions`. */
+  readonly delayAfter?: RunningJobOptions["delayAfter"];
+}
+
+/** Jobs that share a limit: those that work, and those that only wait for others. */
+interface Pool {
+  readonly waitsFor: JobDefinition<never>["waitsFor"];
+  readonly total: number;
+  readonly perTenant: number;
+  used: number;
+  /** Tenants that may have due jobs. Whoever waits longest comes first. */
+  readonly due: Set<TenantJobs>;
+}
+
+/** Delay before jobs are taken again if that failed, in ms. */
+const TAKE_AGAIN_MS = 1000;
+/** Time that running jobs have to end when the gateway shuts down, in ms. The next start repeats those that do not. */
+const SHUTDOWN_MS = 2000;
+const MOVED = "The job moves to another gateway.";
+
+/** Runs the jobs of all tenants. In a cluster, each attempt runs on the gateway whose transaction has taken it. */
+export class JobRunner {
+  readonly #options: JobRunnerOptions;
+  /** Distinguishes the jobs of this process from those of others. */
+  readonly #id: string;
+  /** Null if the gateway is alone. */
+  readonly #shared: SharedJobs | null;
+  readonly #definitions = new Map<string, JobDefinition<never>>();
+  readonly #tenants = new Map<string, TenantJobs>();
+  readonly #pools: readonly Pool[] = [
+    { waitsFor: undefined, total: 16, perTenant: 8, used: 0, due: new Set() },
+    { waitsFor: "agents", total: 200, perTenant: 100, used: 0, due: new Set() },
+    { waitsFor: "endpoints", total: 200, perTenant: 100, used: 0, due: new Set() },
+  ];
+  /** Attempts that are running, with their tenant. */
+  readonly #running = new Map<Promise<void>, string>();
+  readonly #forget: () => void;
+  #takes = 0;
+  #takesJobs = true;
+  #isClosing = false;
+  #isOver = false;
+
+  constructor(options: JobRunnerOptions) {
+    const { gateways = ALONE } = options;
+    this.#options = options;
+    this.#id = gateways.isCluster ? gateways.id : randomUUID();
+    this.#shared = gateways.isCluster ? new SharedJobs({ ...options, gateways }) : null;
+    gateways.onGone(() => void this.openAll([...this.#tenants.keys()].filter((tenantId) => this.#isActive(tenantId))));
+    gateways.onDrain(() => this.drain());
+    this.#forget = options.storage.onChange((change) => this.#onChange(change));
+  }
+
+  /** Adds a kind of job. Define all kinds before a tenant is opened. */
+  defineJob<Input>(definition: JobDefinition<Input>): void {
+    this.#definitions.set(definition.type, definition as JobDefinition<never>);
+  }
+
+  /** Returns the definition of a kind of jobs; undefined if there is none. */
+  definition(type: string): JobDefinition<never> | undefined {
+    return this.#definitions.get(type);
+  }
+
+  /** Opens tenants one after the other. Logs failures. */
+  async openAll(tenantIds: readonly string[]): Promise<void> {
+    for (const tenantId of tenantIds) {
+      if (this.#isClosing) return;
+      await this.openTenant(tenantId).catch((error: unknown) => {
+        if (!this.#isClosing) this.#options.warn(tenantId, "", "starting the jobs of a tenant failed", error);
+      });
+    }
+  }
+
+  /** Runs the jobs of a tenant from now on, beginning with those that an earlier process has not ended. */
+  async openTenant(tenantId: string): Promise<void> {
+    const { storage, now } = this.#options;
+    if (this.#shared === null) await storage.transact({ kind: "registry", tenantId }, [takeOver(this.#id, now())]);
+    else {
+      // Known from now on, so that a gateway that goes meanwhile is not missed.
+      this.#tenantOf(tenantId);
+      await this.#shared.freeOrphans(tenantId);
+    }
+    this.#tenantOf(tenantId).expect(0);
+  }
+
+  /** Interrupts the jobs of a tenant that is no longer active, and waits for their end. They run again after `openTenant`. */
+  async stopTenant(tenantId: string): Promise<void> {
+    const tenant = this.#tenants.get(tenantId);
+    if (tenant === undefined) return;
+    const abort = () => {
+      for (const job of tenant.running.values()) job.abort(new LaterError(this.#options.now(), "The tenant was suspended."));
+    };
+    abort();
+    await tenant.taking;
+    abort();
+    await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
+  }
+
+  /** Takes no more jobs. Those that wait for agents, which can take hours, are left to other gateways at once; the rest run to their end. */
+  async drain(): Promise<void> {
+    this.#takesJobs = false;
+    const reason = new LaterError(this.#options.now(), MOVED);
+    for (const { running } of this.#tenants.values()) {
+      for (const job of running.values()) if (this.definition(job.type)?.waitsFor === "agents") job.abort(reason);
+    }
+    await this.#whenIdle();
+  }
+
+  /** Resolves when the attempts have ended that run or are being taken. */
+  async #whenIdle(): Promise<void> {
+    await Promise.all([...this.#tenants.values()].map(({ taking }) => taking));
+    await Promise.all(this.#running.keys());
+  }
+
+  /** Interrupts all jobs. They run again on another gateway, or after the next start. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    this.#takesJobs = false;
+    this.#forget();
+    const reason = new LaterError(this.#options.now(), "The gateway was restarted.");
+    for (const tenant of this.#tenants.values()) {
+      tenant.close();
+      for (const job of tenant.running.values()) job.abort(reason);
+    }
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise((resolve) => {
+      timer = setTimeout(resolve, SHUTDOWN_MS);
+    });
+    await Promise.race([this.#whenIdle(), late]);
+    clearTimeout(timer);
+    this.#isOver = true;
+  }
+
+  #onChange({ database, statements }: Change): void {
+    if (database.kind !== "registry") return;
+    // The gateway that has ended an attempt may have no room for what follows from it, or take no more jobs.
+    if (this.#shared !== null && statements.some(endsAttempt)) this.#tenants.get(database.tenantId)?.expect(0);
+    const news = newsOf(statements);
+    if (news === null) return;
+    // The registry of a tenant that could not be opened at the start may have been repaired since.
+    if (!this.#tenants.has(database.tenantId)) void this.openAll([database.tenantId]);
+    const tenant = this.#tenantOf(database.tenantId);
+    if (news.mayCancel) void this.#abortCancelled(tenant);
+    tenant.expect(news.at);
+  }
+
+  #isActive(tenantId: string): boolean {
+    return this.#options.isActive?.(tenantId) ?? true;
+  }
+
+  #tenantOf(tenantId: string): TenantJobs {
+    let tenant = this.#tenants.get(tenantId);
+    if (tenant === undefined) {
+      const added = new TenantJobs(tenantId, this.#options.now, () => {
+        for (const { due } of this.#pools) due.add(added);
+        this.#takeDue();
+      });
+      this.#tenants.set(tenantId, added);
+      tenant = added;
+    }
+    return tenant;
+  }
+
+  async #abortCancelled(tenant: TenantJobs): Promise<void> {
+    // A gateway of a cluster may apply the cancellation of a job before it has learned that it took the job.
+    if (this.#shared !== null) await tenant.taking;
+    const before = [...tenant.running];
+    if (before.length === 0) return;
+    const { storage, warn } = this.#options;
+    const ids = JSON.stringify(before.map(([id]) => id));
+    try {
+      const running = new Set(
+        (await storage.query<{ id: string }>({ kind: "registry", tenantId: tenant.id }, RUNNING, [ids, this.#id])).map(({ id }) => id),
+      );
+      for (const [id, job] of before) if (!running.has(id)) job.abort(new JobError("The job was cancelled."));
+    } catch (error) {
+      warn(tenant.id, "", "cancelling a running job failed", error);
+    }
+  }
+
+  /** Takes due jobs of all tenants for which there is room. */
+  #takeDue(): void {
+    if (!this.#takesJobs) return;
+    for (const [index, pool] of this.#pools.entries()) {
+      for (const tenant of pool.due) {
+        if (pool.used >= pool.total) break;
+        if (tenant.isTaking || (tenant.used[index] ?? 0) >= pool.perTenant) continue;
+        for (const { due } of this.#pools) due.delete(tenant);
+        if (!this.#isActive(tenant.id)) continue;
+        tenant.taking = this.#shared === null ? this.#take(tenant) : this.#takeShare(tenant, this.#shared);
+      }
+    }
+  }
+
+  /** Takes this gateway's part of the due jobs of a tenant. */
+  async #takeShare(tenant: TenantJobs, shared: SharedJobs): Promise<void> {
+    tenant.isTaking = true;
+    try {
+      const { count, next } = await shared.share(tenant.id, this.#running.size);
+      if (count > 0 && this.#takesJobs && this.#isActive(tenant.id)) return await this.#take(tenant, count);
+      if (next !== null) tenant.expect(next);
+    } catch (error) {
+      this.#takeAgain(tenant, error);
+    }
+    tenant.isTaking = false;
+    this.#takeDue();
+  }
+
+  #takeAgain(tenant: TenantJobs, error: unknown): void {
+    if (this.#isClosing) return;
+    this.#options.warn(tenant.id, "", "taking jobs failed", error);
+    tenant.expect(this.#options.now() + TAKE_AGAIN_MS);
+  }
+
+  /** Takes due jobs of a tenant: in each pool as many as there is room for, and no more than `most`. */
+  async #take(tenant: TenantJobs, most = Number.POSITIVE_INFINITY): Promise<void> {
+    const { storage, now } = this.#options;
+    const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(most, total - used, perTenant - (tenant.used[pool] ?? 0)));
+    const owner = `${this.#id}.${++this.#takes}`;
+    const time = now();
+    const waiting = [...this.#definitions.values()].filter(({ waitsFor }) => waitsFor !== undefined);
+    const take = this.#pools.map(({ waitsFor }, pool) => {
+      const types = waiting.filter((definition) => waitsFor === undefined || definition.waitsFor === waitsFor).map(({ type }) => type);
+      return takeJobs(owner, time, waitsFor === undefined ? { not: types } : { only: types }, room[pool] ?? 0);
+    });
+    tenant.isTaking = true;
+    for (const [pool, free] of room.entries()) this.#reserve(tenant, pool, free);
+    const left = [...room];
+    try {
+      const registry = { kind: "registry", tenantId: tenant.id } as const;
+      const statements = [nextJob(time), ...reviveJob(time), ...take];
+      const [[next], , , ...taken] = await storage.transactAndRead<[[{ at: number | null }], [], [], ...TakenJob[][]]>(
+        registry,
+        statements,
+      );
+      if (!this.#takesJobs) {
+        const returned = taken.flat().map(({ id }) => postponeJob(id, owner, MOVED, time));
+        // Without their conditions, because one of them may have been cancelled.
+        if (returned.length > 0)
+          await storage.transact(
+            registry,
+            returned.map(({ sql, params }) => ({ sql, params })),
+          );
+        return;
+      }
+      for (const [pool, jobs] of taken.entries()) {
+        left[pool] = (left[pool] ?? 0) - jobs.length;
+        for (const job of jobs.sort(byPriority)) this.#start(tenant, pool, job, owner);
+      }
+      // There may be more than there was room for.
+      for (const [pool, { due }] of this.#pools.entries()) if (left[pool] === 0) due.add(tenant);
+      if (next.at !== null) tenant.expect(next.at);
+    } catch (error) {
+      this.#takeAgain(tenant, error);
+    }
+    tenant.isTaking = false;
+    for (const [pool, free] of left.entries()) this.#reserve(tenant, pool, -free);
+    this.#takeDue();
+  }
+
+  /** Changes the number of places that a tenant uses in a pool. */
+  #reserve(tenant: TenantJobs, pool: number, count: number): void {
+    (this.#pools[pool] as Pool).used += count;
+    tenant.used[pool] = (tenant.used[pool] ?? 0) + count;
+  }
+
+  #start(tenant: TenantJobs, pool: number, taken: TakenJob, owner: string): void {
+    const job = new RunningJob({ ...this.#options, tenantId: tenant.id, taken, owner, isOver: () => this.#isOver });
+    tenant.running.set(taken.id, job);
+    const { onAttempt, now } = this.#options;
+    const onEnd = onAttempt?.(taken.type, taken.attempt === 1 ? now() - taken.planned_at : null);
+    const running = job.run(this.#definitions.get(taken.type)).then(({ outcome, next }) => {
+      onEnd?.(outcome);
+      this.#running.delete(running);
+      // A person may have cancelled the job and run it again before this attempt had ended.
+      if (tenant.running.get(taken.id) === job) tenant.running.delete(taken.id);
+      this.#reserve(tenant, pool, -1);
+      if (this.#isClosing) return;
+      if (next !== null) tenant.expect(next);
+      // The next job of its lane is due.
+      if (taken.lane !== null) tenant.expect(0);
+      this.#takeDue();
+    });
+    this.#running.set(running, tenant.id);
+  }
+}
+
+function byPriority(left: TakenJob, right: TakenJob): number {
+  return left.priority - right.priority || left.number - right.number;
+}

@@ -1,0 +1,192 @@
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { StoredEntry } from "../storage/journal-entry.ts";
+import type { Change, Statement } from "../storage/requests.ts";
+import type { Storage } from "../storage/storage.ts";
+import { ALONE, type Gateways } from "../util/gateways.ts";
+import { isResponsible } from "../util/responsible.ts";
+import { SerialQueue } from "../util/serial-queue.ts";
+
+/** A part of the gateway that follows the journals of all tenants. */
+export interface ReaderDefinition {
+  /** Identifies the reader in the table `journal_readers`. */
+  readonly name: string;
+  /**
+   * Returns statements for the registry of the tenant that follow from entries, for example those of `addJob`. They are committed together
+   * with the position of the reader, so that each entry has its effect once. If it fails, it is called again with the same entries.
+   *
+   * @param entries consecutive entries in their order, at most 200
+   */
+  read(tenantId: string, entries: readonly StoredEntry[]): Promise<readonly Statement[]> | readonly Statement[];
+  /** Tells the clients of this gateway about entries. In a cluster, one gateway calls `read`, and each one with clients of the tenant this. */
+  announce?(tenantId: string, entries: readonly StoredEntry[]): Promise<void>;
+}
+
+export interface JournalReadersOptions {
+  readonly storage: Pick<Storage, "transact" | "query" | "onEntries" | "onChange">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
+  /** Whether clients of a tenant are connected to this gateway. True by default. */
+  readonly hasClients?: (tenantId: string) => boolean;
+  /** Logs a failure that is not reported to a client. */
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  /** Whether the journal of a tenant may be read. True by default. */
+  readonly isActive?: (tenantId: string) => boolean;
+  /** Delay before a reader that failed is called again, in ms. It doubles with each failure. */
+  readonly retryMs?: number;
+}
+
+/** The progress of a reader in the journal of a tenant. */
+interface Reading {
+  isRunning: boolean;
+  /** Whether there are entries that it may not have seen. */
+  hasNews: boolean;
+  failures: number;
+  timer: NodeJS.Timeout | undefined;
+}
+
+/** Maximum number of entries that a reader gets at a time. */
+const BATCH = 200;
+const RETRY_MS = 1000;
+const LONGEST_RETRY_MS = 60_000;
+
+const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0)";
+/** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
+const UNREAD = `SELECT *, ${POSITION} AS read_until FROM journal WHERE sequence > ${POSITION} ORDER BY sequence LIMIT ${BATCH}`;
+const MOVE = `
+  INSERT INTO journal_readers (name, sequence) VALUES (?, ?)
+  ON CONFLICT DO UPDATE SET sequence = excluded.sequence WHERE sequence = ?`;
+const READ = "SELECT * FROM journal WHERE sequence > ? AND sequence <= ? ORDER BY sequence";
+
+/** Calls the readers of journals whenever there are new entries. In a cluster, the journals of the tenants are divided among the gateways. */
+export class JournalReaders {
+  readonly #options: JournalReadersOptions;
+  readonly #definitions: ReaderDefinition[] = [];
+  readonly #readings = new Map<string, Reading>();
+  /** Readers that are running, with their tenant. */
+  readonly #running = new Map<Promise<void>, string>();
+  readonly #gateways: Gateways;
+  /** Tenants whose journals this gateway has left to another one. */
+  readonly #skipped = new Set<string>();
+  readonly #announcements = new SerialQueue();
+  readonly #forget: (() => void)[];
+  #isClosing = false;
+
+  constructor(options: JournalReadersOptions) {
+    this.#options = options;
+    const { storage, gateways = ALONE } = options;
+    this.#gateways = gateways;
+    this.#forget = [storage.onEntries((tenantId) => this.openTenant(tenantId))];
+    if (!gateways.isCluster) return;
+    this.#forget.push(storage.onChange((change) => this.#onChange(change)));
+    gateways.onGone(() => this.#reconsider());
+  }
+
+  /** Names of all readers. */
+  get names(): readonly string[] {
+    return this.#definitions.map(({ name }) => name);
+  }
+
+  /** Adds a reader. In the journal of a tenant that it has not read yet, it begins with the first entry. */
+  defineReader(definition: ReaderDefinition): void {
+    this.#definitions.push(definition);
+  }
+
+  /** Lets the readers continue where they stopped in the journal of a tenant. */
+  openTenant(tenantId: string): void {
+    if (isResponsible(this.#gateways, tenantId)) for (const definition of this.#definitions) this.#wake(tenantId, definition);
+    else this.#skipped.add(tenantId);
+  }
+
+  /** Waits for the readers of a tenant that is no longer active. They continue after `openTenant`. */
+  async stopTenant(tenantId: string): Promise<void> {
+    await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
+  }
+
+  /** Waits for the readers that are running, and calls none anymore. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    for (const forget of this.#forget) forget();
+    for (const { timer } of this.#readings.values()) clearTimeout(timer);
+    await Promise.all(this.#running.keys());
+  }
+
+  /** Reads the journals that have fallen to this gateway. */
+  #reconsider(): void {
+    const tenantIds = [...this.#skipped];
+    this.#skipped.clear();
+    for (const tenantId of tenantIds) this.openTenant(tenantId);
+  }
+
+  /** Announces the entries that a reader on any gateway has read. */
+  #onChange({ database, statements: [first] }: Change): void {
+    if (database.kind !== "registry" || first?.sql !== MOVE) return;
+    const { storage, hasClients, warn } = this.#options;
+    const { tenantId } = database;
+    const [name, until, after] = first.params as [string, number, number];
+    const announce = this.#definitions.find((definition) => definition.name === name)?.announce;
+    if (announce === undefined || hasClients?.(tenantId) === false) return;
+    const announcing = this.#announcements
+      .run(`${name} ${tenantId}`, async () => announce(tenantId, await storage.query<StoredEntry>(database, READ, [after, until])))
+      .catch((error: unknown) => warn(tenantId, "", `announcing the journal for ${name} failed`, error))
+      .finally(() => this.#running.delete(announcing));
+    this.#running.set(announcing, tenantId);
+  }
+
+  #wake(tenantId: string, definition: ReaderDefinition): void {
+    const key = `${definition.name} ${tenantId}`;
+    let reading = this.#readings.get(key);
+    if (reading === undefined) {
+      reading = { isRunning: false, hasNews: false, failures: 0, timer: undefined };
+      this.#readings.set(key, reading);
+    }
+    reading.hasNews = true;
+    // After a failure, its timer decides.
+    if (reading.isRunning || reading.timer !== undefined || this.#isClosing) return;
+    const running = this.#follow(tenantId, definition, reading).finally(() => this.#running.delete(running));
+    this.#running.set(running, tenantId);
+  }
+
+  /** Calls a reader until it has seen all entries. */
+  async #follow(tenantId: string, definition: ReaderDefinition, reading: Reading): Promise<void> {
+    reading.isRunning = true;
+    try {
+      while (reading.hasNews && !this.#isClosing && (this.#options.isActive?.(tenantId) ?? true)) {
+        reading.hasNews = false;
+        const count = await this.#readNext(tenantId, definition);
+        if (count === BATCH) reading.hasNews = true;
+        reading.failures = 0;
+      }
+    } catch (error) {
+      if (this.#isClosing) return;
+      this.#options.warn(tenantId, "", `reading the journal for ${definition.name} failed`, error);
+      const wait = Math.min((this.#options.retryMs ?? RETRY_MS) * 2 ** reading.failures++, LONGEST_RETRY_MS);
+      reading.timer = setTimeout(() => {
+        reading.timer = undefined;
+        this.#wake(tenantId, definition);
+      }, wait).unref();
+    } finally {
+      reading.isRunning = false;
+    }
+  }
+
+  /** Passes the next entries to a reader. Returns their number; `BATCH` if there may be more. */
+  async #readNext(tenantId: string, { name, read, announce }: ReaderDefinition): Promise<number> {
+    const { storage } = this.#options;
+    const registry = { kind: "registry", tenantId } as const;
+    const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name, name]);
+    const last = entries.at(-1);
+    if (last === undefined) return 0;
+    if (!this.#gateways.isCluster) await announce?.(tenantId, entries);
+    const statements = await read(tenantId, entries);
+    try {
+      await storage.transact(registry, [{ sql: MOVE, params: [name, last.sequence, last.read_until], expectChanges: 1 }, ...statements]);
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name, name]);
+      if (next?.read_until === last.read_until) throw error;
+      // Another gateway has read them while the journal moved. It may have read fewer.
+      return BATCH;
+    }
+    return entries.length;
+  }
+}

@@ -1,0 +1,104 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
+import type { Permission } from "../../../generated/gateway/types.ts";
+import type { SessionRef } from "./call.ts";
+import { GatewayError } from "./gateway-error.ts";
+import type { Membership } from "./membership.ts";
+import { NO_ROLE } from "./role-grant.ts";
+
+/** Access rule of a message or endpoint, as defined in the spec. */
+export interface AccessRule {
+  readonly permission: Permission | null;
+  readonly permissionWhen?: { readonly property: string; readonly byValue: Readonly<Record<string, Permission>> } | null;
+  /** Whether the spec states that it requires no permission. */
+  readonly isPublic: boolean;
+  /** Whether only operators can do it, which their authentication ensures. */
+  readonly forOperators?: boolean;
+  readonly sessionScoped: boolean;
+  /** Whether only people can do it, and only after a recent sign-in. */
+  readonly stepUp?: boolean;
+}
+
+/** Finds a session in a tenant. */
+export interface SessionFinder<Session = SessionRef> {
+  find(tenantId: string, sessionId: string): Promise<Session>;
+}
+
+/** Returns the permission that a request requires; null if none. */
+export function requiredPermission(rule: AccessRule, request: Readonly<Record<string, unknown>>): Permission | null {
+  const conditional = rule.permissionWhen;
+  return conditional?.byValue[String(request[conditional.property])] ?? rule.permission;
+}
+
+/**
+ * Checks that the caller has the permission that a request requires. Rejects everybody if the rule has none and is not public, so that
+ * a mistake in the spec opens nothing.
+ *
+ * @throws GatewayError FORBIDDEN
+ */
+export function checkPermission(rule: AccessRule, request: Readonly<Record<string, unknown>>, membership: Membership): void {
+  const permission = requiredPermission(rule, request);
+  if (permission !== null) requirePermission(membership, permission);
+  else if (!rule.isPublic && rule.forOperators !== true) throw new GatewayError("FORBIDDEN", "No permission allows this request.");
+  if (rule.stepUp === true) requireRecentSignIn(membership, Date.now());
+}
+
+/**
+ * Checks that a person calls whose sign-in is recent, and with a second factor if they have one. Accepts tokens without the time of the
+ * sign-in, because not every issuer reports it.
+ *
+ * @param now Unix milliseconds
+ * @throws GatewayError FORBIDDEN for an API key, STEP_UP_REQUIRED
+ */
+export function requireRecentSignIn({ key, signIn }: Membership, now: number): void {
+  if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
+  const { authenticatedAt, lacksSecondFactor = false } = signIn ?? {};
+  if (lacksSecondFactor) throw new GatewayError("STEP_UP_REQUIRED", "Sign in again, with your second factor.");
+  if (authenticatedAt === undefined || now - authenticatedAt <= LIMITS.stepUpTime) return;
+  throw new GatewayError(
+    "STEP_UP_REQUIRED",
+    `Sign in again. The last sign-in must not be older than ${LIMITS.stepUpTime / 60_000} minutes.`,
+  );
+}
+
+/**
+ * Checks that a caller has a permission.
+ *
+ * @param reason sentence before the message that says why the permission is required
+ * @throws GatewayError FORBIDDEN
+ */
+export function requirePermission(membership: Membership, permission: Permission, reason = ""): void {
+  if (membership.may(permission)) return;
+  const { key, member } = membership;
+  if (member.grant === NO_ROLE) throw new GatewayError("FORBIDDEN", "You are not a member of this tenant.");
+  const lacking = key !== null && member.may(permission) ? "Your API key" : `Your role "${member.grant.name}"`;
+  throw new GatewayError("FORBIDDEN", `${reason}${lacking} does not include ${permission}.`);
+}
+
+/** Whether a caller can make others owners, and change or remove owners: an owner, or an API key with all permissions of one. */
+export function mayManageOwners(membership: Membership): boolean {
+  return membership.role === "owner" && PERMISSIONS_OF.owner.every((permission) => membership.may(permission));
+}
+
+/** Returns a session ID in lower case. RFC 9562 permits both cases in input. */
+export function canonicalId(sessionId: unknown): string {
+  return String(sessionId).toLowerCase();
+}
+
+/**
+ * Checks that the caller may send a request, and finds its session in the tenant of the caller.
+ *
+ * @param request its `sessionId` is converted to lower case, so that the reply and the events use the same form
+ * @throws GatewayError FORBIDDEN, SESSION_NOT_FOUND
+ */
+export async function authorize<Session>(
+  rule: AccessRule,
+  request: { sessionId?: unknown; readonly [field: string]: unknown },
+  membership: Membership,
+  sessions: SessionFinder<Session>,
+): Promise<Session | null> {
+  const sessionId = rule.sessionScoped ? canonicalId(request.sessionId) : null;
+  if (sessionId !== null) request.sessionId = sessionId;
+  checkPermission(rule, request, membership);
+  return sessionId === null ? null : sessions.find(membership.tenantId, sessionId);
+}

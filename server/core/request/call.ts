@@ -1,0 +1,153 @@
+import { randomUUID } from "node:crypto";
+import type { OperationResult } from "../../../generated/runtime/operation-types.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Origin } from "../storage/journal-entry.ts";
+import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
+import type { Statement } from "../storage/requests.ts";
+import { prefersToJson } from "./media-types.ts";
+import type { Membership } from "./membership.ts";
+
+/** The part of a session that the layers below `sessions/` use. */
+export interface SessionRef {
+  readonly record: { readonly id: string };
+  /** `committedSeq` is the sequence number of the last committed event; 0 if there is none. */
+  readonly log: { readonly committedSeq: number };
+  /** See `SessionRuntime.deletion`. */
+  readonly deletion?: Promise<void> | null;
+}
+
+/** Context of an HTTP request. */
+export interface HttpContext {
+  /** The `Accept` header. */
+  accept: string;
+  /** Prefix of the gateway's paths as the client sees them: a URL or a path; empty for the root. */
+  baseUrl: string;
+  /** URL of the gateway for links that are passed on; a path if the request has no `Host`. */
+  gatewayUrl: string;
+  /** Aborted when the client disconnects or loses access. */
+  closed: AbortSignal;
+  /**
+   * Ends a response that is still being written. Destroys the connection if the client does not read the rest. Resolves when it is
+   * closed.
+   */
+  end: () => Promise<void>;
+  /** Creates the logger of this request. */
+  log: () => Logger;
+  /** Whether the client is connected to another gateway. */
+  isRelayed?: boolean;
+}
+
+/** A request with an `Idempotency-Key`. */
+export interface IdempotentCall {
+  /** Returns the answer as it is stored with the change that the request makes. @param sent see `keepAnswer` */
+  keep: (answer: OperationResult, sent?: OperationResult) => KeptAnswer;
+  /** Returns the ID of the resource that the request creates, which a repeated request gets again. */
+  resourceId: () => Promise<string>;
+}
+
+/** Results of the pipeline steps before the handler. */
+export interface CallContext<Session, Connection> {
+  /** Null for a message that precedes authentication. */
+  membership: Membership | null;
+  /** The connection of the client; null for a REST request. */
+  connection: Connection | null;
+  /** The session that the request refers to; null if none. */
+  session: Session | null;
+  /** Null for a WebSocket message. */
+  http: HttpContext | null;
+  /** Absent for a call without an `Idempotency-Key`. */
+  idempotent?: IdempotentCall;
+  /** IP address of the client; null if another service has sent the request for somebody. */
+  address: string | null;
+  /** ID by which the log identifies the request, or the connection of a message. */
+  correlationId: string;
+  /** Creates the logger of this call. Called on demand, because most calls log nothing. */
+  log: () => Logger;
+}
+
+/**
+ * Context passed to a request handler. Each layer uses its own types for the session and the connection, so that a handler of a lower
+ * layer accepts the calls of a higher one.
+ */
+export class Call<Session = SessionRef, Connection = unknown> {
+  readonly connection: Connection | null;
+  readonly #context: CallContext<Session, Connection>;
+  readonly #afterReply: (() => void)[] = [];
+
+  /** Creates a call that the gateway makes for a member, for example because another service has sent a message. */
+  static forMember<Session, Connection>(
+    context: Pick<CallContext<Session, Connection>, "membership" | "session" | "correlationId" | "log">,
+  ): Call<Session, Connection> {
+    return new Call<Session, Connection>({ ...context, connection: null, http: null, address: null });
+  }
+
+  constructor(context: CallContext<Session, Connection>) {
+    this.connection = context.connection;
+    this.#context = context;
+  }
+
+  get log(): Logger {
+    return this.#context.log();
+  }
+
+  get membership(): Membership {
+    if (this.#context.membership === null) throw new Error("The call is not authenticated.");
+    return this.#context.membership;
+  }
+
+  get session(): Session {
+    if (this.#context.session === null) throw new Error("The call does not refer to a session.");
+    return this.#context.session;
+  }
+
+  /** Caller of the request, for its entries in the journal. */
+  get origin(): Origin {
+    const { address, correlationId } = this.#context;
+    return { actor: this.membership.actor, address, correlationId };
+  }
+
+  /**
+   * Returns the statements that store the answer of a request with an `Idempotency-Key`; none for other calls. Execute them in the
+   * transaction of the change, so that a gateway that is killed before it answers does not make the change again.
+   *
+   * @param sent the answer that the client gets, if it has secrets that must not be stored
+   */
+  keepAnswer(answer: OperationResult, sent?: OperationResult): Statement[] {
+    const kept = this.keptAnswer(answer, sent);
+    return kept === null ? [] : [storeAnswer(kept)];
+  }
+
+  /** Like `keepAnswer`, for a change that is committed to the log of a session. Returns null if the request has no key. */
+  keptAnswer(answer: OperationResult, sent?: OperationResult): KeptAnswer | null {
+    return this.#context.idempotent?.keep(answer, sent) ?? null;
+  }
+
+  /**
+   * Returns an ID for a new resource that is stored elsewhere than in the registry. A repeated request gets the same one, if the gateway was
+   * killed before it stored the answer: the resource may exist already.
+   */
+  resourceId(): Promise<string> {
+    return this.#context.idempotent?.resourceId() ?? Promise.resolve(randomUUID());
+  }
+
+  /** Whether the `Accept` header asks for a media type rather than for JSON. */
+  accepts(mediaType: string): boolean {
+    return prefersToJson(this.#context.http?.accept ?? "", mediaType);
+  }
+
+  /** @throws Error if the call is not an HTTP request */
+  get http(): HttpContext {
+    if (this.#context.http === null) throw new Error("The call is not an HTTP request.");
+    return this.#context.http;
+  }
+
+  /** Registers a callback that runs after the reply was sent or has failed. */
+  afterReply(run: () => void): void {
+    this.#afterReply.push(run);
+  }
+
+  /** Called by the pipeline after the reply. Runs the callbacks of `afterReply`. */
+  replied(): void {
+    for (const run of this.#afterReply.splice(0)) run();
+  }
+}

@@ -1,0 +1,44 @@
+import type { ErrorCode, ErrorDetail } from "../../../generated/gateway/types.ts";
+
+/** Additional fields of a `GatewayError`. */
+export interface GatewayErrorData {
+  sessionId?: string;
+  /** On `/ws`: the room that the message refers to. */
+  roomId?: string;
+  retryAfterMs?: number;
+  details?: ErrorDetail[];
+  /** With `RANGE_NOT_SATISFIABLE`: size of the file in bytes. */
+  size?: number;
+  /** On `/acp`: the unknown method. */
+  method?: string;
+  /** With `VERSION_CONFLICT` on `/acp`: the current version; 0 if the entry does not exist. */
+  currentVersion?: number;
+  /** With `VERSION_CONFLICT` of a `config/batch`: the index of the failed operation. */
+  operation?: number;
+  /** With `CONFIG_UNAVAILABLE` on `/acp`: the write may have taken effect, or may still do so. */
+  outcomeUnknown?: boolean;
+}
+
+/** An error with a code of the spec. Its message is sent to clients, so it must not contain server paths or secrets. */
+export class GatewayError extends Error {
+  override readonly name = "GatewayError";
+  readonly code: ErrorCode;
+  readonly data: GatewayErrorData;
+
+  constructor(code: ErrorCode, message: string, data: GatewayErrorData = {}) {
+    super(message);
+    this.code = code;
+    this.data = data;
+  }
+}
+
+/**
+ * Returns the error for a field that violates a rule which the schema does not express.
+ *
+ * @param path JSON Pointer to the field
+ * @param message the rule, for example "must be …"
+ * @param summary message of the error, if there is a more precise one
+ */
+export function invalidField(path: string, message: string, summary = "The message does not match its schema."): GatewayError {
+  return new GatewayError("INVALID_MESSAGE", summary, { details: [{ path, message }] });
+}

@@ -1,0 +1,37 @@
+import { PERMISSIONS_OF, ROLES } from "../../../generated/gateway/permissions.ts";
+import type { Permission, Role } from "../../../generated/gateway/types.ts";
+
+/** A role with its permissions. */
+export interface RoleGrant {
+  /** Name of a predefined role, or of one of the tenant's own. */
+  readonly name: string;
+  /** The role itself if it is predefined. Otherwise the most privileged predefined one that grants nothing beyond it, else `viewer`. */
+  readonly predefined: Role;
+  readonly permissions: ReadonlySet<Permission>;
+}
+
+/** Whether a role is predefined. */
+export function isPredefined(name: string): name is Role {
+  return Object.hasOwn(PERMISSIONS_OF, name);
+}
+
+/** Returns a predefined role with its permissions. */
+export function predefinedGrant(role: Role): RoleGrant {
+  return { name: role, predefined: role, permissions: new Set(PERMISSIONS_OF[role]) };
+}
+
+/** Returns a role of the tenant's own with its permissions. */
+export function customGrant(name: string, permissions: readonly Permission[]): RoleGrant {
+  const granted = new Set(permissions);
+  // Only members with the role `owner` count as owners.
+  const covered = ROLES.find((role) => role !== "owner" && PERMISSIONS_OF[role].every((permission) => granted.has(permission)));
+  return { name, predefined: covered ?? "viewer", permissions: granted };
+}
+
+/** Grant of a person who is not a member, or not any more. */
+export const NO_ROLE: RoleGrant = customGrant("none", []);
+
+/** Returns the fields by which clients learn a role. Clients that know predefined roles only can ignore `customRole`. */
+export function roleFields({ name, predefined }: RoleGrant): { role: Role; customRole?: string } {
+  return name === predefined ? { role: predefined } : { role: predefined, customRole: name };
+}

@@ -1,0 +1,28 @@
+import type { InlineAttachment, Media } from "../../../generated/gateway/types.ts";
+
+/** An attachment whose content the session has stored by its hash. */
+export interface StoredAttachment {
+  readonly name: string;
+  readonly mimeType: string;
+  /** Size in bytes. */
+  readonly size: number;
+  readonly hash: string;
+}
+
+/** An accepted turn. It is recorded before the client gets a reply. */
+export interface AcceptedTurn {
+  readonly turnId: string;
+  /** Idempotency key chosen by the client. */
+  readonly clientTurnId?: string;
+  readonly text: string;
+  readonly userId: string;
+  readonly attachments?: readonly (InlineAttachment | StoredAttachment)[];
+  /** The attachments as stored in the log. */
+  readonly shown?: readonly Media[];
+  /** Position in the queue of the session. Lower ones run first. */
+  readonly position: number;
+  /** Stops the running turn, and runs before all other queued turns. */
+  readonly interrupts?: boolean;
+  /** Set if the agent has started the turn by itself. Such a turn is recorded only by its events. */
+  readonly startedBy?: "agent";
+}

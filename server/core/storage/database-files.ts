@@ -1,0 +1,191 @@
+import { closeSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { dirname } from "node:path";
+import Database from "better-sqlite3";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
+import { OpenDatabase } from "./open-database.ts";
+import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
+import { ROOMS_MIGRATIONS } from "./tables/rooms.ts";
+
+/* Creates, opens and migrates the files of databases. */
+
+type DatabaseKind = "platform" | "registry" | "rooms" | "session";
+
+export const MIGRATIONS: Readonly<Record<DatabaseKind, readonly string[]>> = {
+  platform: PLATFORM_MIGRATIONS,
+  registry: REGISTRY_MIGRATIONS,
+  rooms: ROOMS_MIGRATIONS,
+  session: SESSION_MIGRATIONS,
+};
+
+/** Size of a write-ahead log from which a checkpoint runs even if the writer is busy. */
+const LOG_BYTES: Readonly<Record<DatabaseKind, number>> = {
+  platform: 16 * 1024 * 1024,
+  registry: 16 * 1024 * 1024,
+  rooms: 64 * 1024 * 1024,
+  session: 64 * 1024 * 1024,
+};
+/** Size to which the file of a write-ahead log shrinks with the first commit after a checkpoint. */
+export const EMPTY_LOG_BYTES = 256 * 1024;
+
+/** Creates the database of a session in memory, because the disk is full. */
+export function openInMemory(path: string): OpenDatabase {
+  const database = new Database(":memory:");
+  migrate(database, MIGRATIONS.session);
+  return new OpenDatabase(path, database);
+}
+
+/** Opens a copy of a database in memory, for reading and writing. @param content null for an empty one */
+export function openCopyInMemory(path: string, content: Uint8Array | null, migrations: readonly string[]): OpenDatabase {
+  const database = fromContent(content ?? emptyDatabase(migrations));
+  database.pragma("foreign_keys = ON");
+  keepTemporaryInMemory(database);
+  addFunctions(database);
+  return new OpenDatabase(path, database);
+}
+
+/** Runs SQLite's `quick_check` on a file that is closed, or on the content of one. Returns the first problem; null if there is none. */
+export function findDamage(source: string | Uint8Array): string | null {
+  let database: Database.Database | undefined;
+  try {
+    database = typeof source === "string" ? new Database(source, { fileMustExist: true }) : fromContent(source);
+    const result = String(database.pragma("quick_check(1)", { simple: true }));
+    // The first line may be a heading with the name of the schema.
+    return result === "ok" ? null : (result.split("\n").at(-1) ?? result);
+  } catch (error) {
+    const { failure, message } = toStorageError(error);
+    if (failure !== "corrupt") throw error;
+    return message;
+  } finally {
+    database?.close();
+  }
+}
+
+function fromContent(content: Uint8Array): Database.Database {
+  const bytes = Buffer.from(content);
+  for (const offset of FORMAT_VERSIONS) bytes[offset] = WITHOUT_WAL;
+  return new Database(bytes);
+}
+
+/**
+ * Opens a database without the shared-memory file, which cannot be created while the disk is full. Blocks all other
+ * connections, so close it soon.
+ */
+export function openExclusively(path: string): OpenDatabase {
+  const database = new Database(path);
+  database.pragma("locking_mode = EXCLUSIVE");
+  keepTemporaryInMemory(database);
+  return new OpenDatabase(path, database);
+}
+
+/** Creates the database of a session that nothing else opens before `shareDatabase`. It is filled without a log and without locks. */
+export function createUnshared(path: string): OpenDatabase {
+  const content = Buffer.from(emptyDatabase(MIGRATIONS.session));
+  for (const offset of FORMAT_VERSIONS) content[offset] = WITHOUT_WAL;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content, { flag: "wx" });
+  const database = new Database(path);
+  database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
+  return new OpenDatabase(path, database);
+}
+
+/** Closes a database of `createUnshared`, and enables its write-ahead log. */
+export function shareDatabase(database: OpenDatabase): void {
+  database.close();
+  const file = openSync(database.path, "r+");
+  try {
+    for (const offset of FORMAT_VERSIONS) writeSync(file, Uint8Array.of(WITH_WAL), 0, 1, offset);
+  } finally {
+    closeSync(file);
+  }
+}
+
+export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
+  const database = new Database(path, { readonly: true, fileMustExist: true });
+  try {
+    const version = Number(database.pragma("user_version", { simple: true }));
+    if (version < MIGRATIONS[kind].length) throw new StorageError("outdated", "The database was not migrated yet.");
+  } catch (error) {
+    // On a full disk the writer reads the database, and requires that it is closed here.
+    database.close();
+    throw error;
+  }
+  keepTemporaryInMemory(database);
+  addFunctions(database);
+  return new OpenDatabase(path, database);
+}
+
+export function openForWriting(path: string, kind: DatabaseKind, migrations: readonly string[]): OpenDatabase {
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found === undefined) createFrom(path, emptyDatabase(migrations));
+  // SQLite treats an empty file as a new database. The tenant would then appear to have no owner.
+  else if (found.size === 0) throw new StorageError("corrupt", "The database file is empty. Restore it from a backup.");
+  const database = new Database(path);
+  try {
+    database.pragma("journal_mode = WAL");
+    // Commits survive a crash of the process. A power failure can lose the last ones, but does not corrupt the database.
+    database.pragma("synchronous = NORMAL");
+    // Automatic checkpoints delay commits. The writer runs them when it is idle.
+    database.pragma("wal_autocheckpoint = 0");
+    database.pragma(`journal_size_limit = ${EMPTY_LOG_BYTES}`);
+    database.pragma("foreign_keys = ON");
+    keepTemporaryInMemory(database);
+    migrate(database, migrations);
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+  return new OpenDatabase(path, database, LOG_BYTES[kind]);
+}
+
+function addFunctions(database: Database.Database): void {
+  const contains = (text: unknown, words: unknown) => (containsWords(String(text), String(words)) ? 1 : 0);
+  database.function(CONTAINS_WORDS, { deterministic: true }, contains);
+}
+
+/** Allows sorting and rolling back while the disk is full. */
+function keepTemporaryInMemory(database: Database.Database): void {
+  database.pragma("temp_store = MEMORY");
+}
+
+/** Creates a file atomically. */
+function createFrom(path: string, content: Buffer): void {
+  mkdirSync(dirname(path), { recursive: true });
+  const unfinished = `${path}.new`;
+  writeFileSync(unfinished, content);
+  renameSync(unfinished, path);
+}
+
+const emptyDatabases = new WeakMap<readonly string[], Buffer>();
+/** Offsets of the header fields that enable the write-ahead log (https://sqlite.org/fileformat.html, 1.3.3). */
+const FORMAT_VERSIONS = [18, 19];
+const WITH_WAL = 2;
+const WITHOUT_WAL = 1;
+
+/** Returns the content of an empty database with its schema. Copying it takes a quarter of the time of creating the schema. */
+function emptyDatabase(migrations: readonly string[]): Buffer {
+  const known = emptyDatabases.get(migrations);
+  if (known !== undefined) return known;
+  const database = new Database(":memory:");
+  migrate(database, migrations);
+  const content = database.serialize();
+  database.close();
+  for (const offset of FORMAT_VERSIONS) content[offset] = WITH_WAL;
+  emptyDatabases.set(migrations, content);
+  return content;
+}
+
+function migrate(database: Database.Database, migrations: readonly string[]): void {
+  const version = Number(database.pragma("user_version", { simple: true }));
+  if (version > migrations.length) {
+    throw new StorageError(
+      "corrupt",
+      `The database has schema version ${version}, but this program supports only ${migrations.length}. Use the newer version of the program.`,
+    );
+  }
+  if (version === migrations.length) return;
+  database.transaction(() => {
+    for (const step of migrations.slice(version)) database.exec(step);
+    database.pragma(`user_version = ${migrations.length}`);
+  })();
+}

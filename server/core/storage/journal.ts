@@ -1,0 +1,110 @@
+import { type FileHandle, open } from "node:fs/promises";
+import { join } from "node:path";
+import { encodeBatch, type SectionDraft } from "../../../packages/event-log/journal-format.ts";
+import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { segmentName } from "./layout.ts";
+
+/** Size at which a segment is closed. It is removed once it has been applied to the session databases. */
+const SEGMENT_BYTES = 64 * 1024 * 1024;
+
+/** Position in the journal. */
+export interface JournalPosition {
+  segment: number;
+  offset: number;
+}
+
+/**
+ * The commit journal. One write to one file commits the events of all sessions in a tick; committing to a thousand databases would take
+ * too long. Committed data survives a crash of the process. A background thread applies it to the session databases.
+ *
+ * Writes use the thread pool, so that a slow disk does not block the event loop.
+ */
+export class Journal {
+  readonly #folder: string;
+  #file: FileHandle;
+  #segment: number;
+  #offset = 0;
+  /** A write has failed, and the incomplete batch could not be truncated yet. */
+  #hasIncompleteBatch = false;
+
+  private constructor(folder: string, file: FileHandle, segment: number) {
+    this.#folder = folder;
+    this.#file = file;
+    this.#segment = segment;
+  }
+
+  /** Creates a new segment. The folder must exist. */
+  static async open(folder: string, segment: number): Promise<Journal> {
+    return new Journal(folder, await create(folder, segment), segment);
+  }
+
+  get position(): JournalPosition {
+    return { segment: this.#segment, offset: this.#offset };
+  }
+
+  /**
+   * Writes a batch. Calls must not overlap.
+   *
+   * @returns the payload of each section; for events, the frames for clients
+   * @throws StorageError if the batch could not be written. None of it is committed.
+   */
+  async append(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
+    const { bytes, payloads } = encodeBatch(drafts);
+    await this.appendEncoded(bytes);
+    return payloads;
+  }
+
+  /** Like `append`, for a batch that is encoded. */
+  async appendEncoded(bytes: Buffer): Promise<void> {
+    try {
+      if (this.#hasIncompleteBatch) await this.#truncate();
+      if (this.#offset >= SEGMENT_BYTES) await this.#rotate();
+      await this.#write(bytes);
+    } catch (error) {
+      throw toStorageError(error);
+    }
+  }
+
+  /** Continues in a new segment, so that the current one can be removed. Must not overlap with `append`. */
+  async beginSegment(): Promise<void> {
+    if (this.#hasIncompleteBatch) await this.#truncate();
+    if (this.#offset > 0) await this.#rotate();
+  }
+
+  async close(): Promise<void> {
+    await this.#file.close();
+  }
+
+  async #write(bytes: Buffer): Promise<void> {
+    try {
+      for (let written = 0; written < bytes.length; ) {
+        const { bytesWritten } = await this.#file.write(bytes, written, bytes.length - written, this.#offset + written);
+        written += bytesWritten;
+      }
+    } catch (error) {
+      this.#hasIncompleteBatch = true;
+      // Ignore a failure of the truncation: the next call tries again.
+      await this.#truncate().catch(() => undefined);
+      throw error;
+    }
+    this.#offset += bytes.length;
+  }
+
+  async #truncate(): Promise<void> {
+    await this.#file.truncate(this.#offset);
+    this.#hasIncompleteBatch = false;
+  }
+
+  async #rotate(): Promise<void> {
+    const next = await create(this.#folder, this.#segment + 1);
+    const previous = this.#file;
+    this.#file = next;
+    this.#segment++;
+    this.#offset = 0;
+    await previous.close();
+  }
+}
+
+function create(folder: string, segment: number): Promise<FileHandle> {
+  return open(join(folder, segmentName(segment)), "wx");
+}

@@ -1,0 +1,430 @@
+import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/journal-format.ts";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { damagedCopy, isDamage } from "./copy-watch.ts";
+import { openExclusively, openInMemory } from "./database-files.ts";
+import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
+import { Deletions } from "./deletions.ts";
+import type { Fault } from "./fault.ts";
+import type { JournalPosition } from "./journal.ts";
+import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
+import { JournalReader, type JournalSection } from "./journal-reader.ts";
+import type { Layout } from "./layout.ts";
+import { addToRegistered, type ProjectedSession, projectSessions, registeredSession } from "./registry-projection.ts";
+import { RoomApplier } from "./room-applier.ts";
+import {
+  applySections,
+  countQueuedTurns,
+  createSession,
+  identityOf,
+  type OpenTurns,
+  readOpenTurns,
+  readSession,
+  renewEpoch,
+  type SessionRow,
+} from "./session-database.ts";
+import { hasUnstartedTurn } from "./session-entries.ts";
+
+/** Sections of a session that have not been applied to its database yet. */
+interface Backlog {
+  tenantId: string;
+  sections: JournalSection[];
+  /** Number of sections that the registry of the tenant includes. */
+  registered: number;
+  bytes: number;
+  /** Time at which the first section was read, as returned by `performance.now()`. */
+  since: number;
+}
+
+/** Data needed to load a session. */
+export interface HydratedSession extends OpenTurns {
+  row: SessionRow;
+}
+
+/** Options of a `LogApplier`. */
+export interface LogApplierOptions {
+  pool: DatabasePool;
+  layout: Layout;
+  /** Called on errors in the background. */
+  onFault: (fault: Fault) => void;
+  /** See `DeletionsOptions`. */
+  removeTree?: (path: string) => Promise<void>;
+}
+
+/** Delay before events are applied, unless they are requested earlier, in ms. */
+const DELAY_MS = 50;
+/**
+ * Delay while more sessions have events than databases can be open, in ms. Events are then applied in larger portions, because each one
+ * requires opening a database.
+ */
+const CROWDED_DELAY_MS = 5000;
+/** In the same situation, size from which the events of a session are applied without the delay. */
+const CROWDED_BYTES = 256 * 1024;
+
+const PARKED = "parked.journal";
+
+/**
+ * Applies the journal to the session databases, in as few transactions as possible. A corrupt session database does not block other
+ * sessions: its events are written to `parked.journal` and applied after repair.
+ */
+export class LogApplier {
+  /** Applies the sections of rooms. */
+  readonly rooms: RoomApplier;
+  readonly #pool: DatabasePool;
+  readonly #layout: Layout;
+  readonly #journal: JournalReader;
+  readonly #deletions: Deletions;
+  readonly #backlogs = new Map<string, Backlog>();
+  #bytes = 0;
+
+  constructor(options: LogApplierOptions) {
+    const { pool, layout, onFault } = options;
+    this.#pool = pool;
+    this.#layout = layout;
+    this.#journal = new JournalReader(layout.journal, ({ failure, message }) => {
+      onFault({ sessionId: "", tenantId: "", error: new StorageError(failure, `Removing a segment of the journal failed: ${message}`) });
+    });
+    this.#deletions = new Deletions(options);
+    this.rooms = new RoomApplier(pool, layout, this.#journal);
+  }
+
+  /** Number of bytes that have not been applied yet. */
+  get backlogBytes(): number {
+    return this.#bytes + this.rooms.backlogBytes;
+  }
+
+  /**
+   * Applies what earlier processes have left in the journal.
+   *
+   * @param mayDefer whether the events of many sessions may stay pending as they do in operation, once the registries include them
+   */
+  recover(mayDefer = false): { nextSegment: number; unreadableBytes: number; faults: Fault[] } {
+    this.#deletions.recover();
+    const { sections, unreadableBytes } = this.#journal.recover();
+    for (const section of sections) this.#add(section);
+    const faults = mayDefer && this.#isCrowded && !this.#pool.hasCopies ? this.#applyToRegistries() : this.applyAll();
+    return { nextSegment: this.#journal.nextSegment, unreadableBytes, faults };
+  }
+
+  /** Call after the last commit. Removes the journal if it has been applied completely. */
+  finish(): void {
+    this.#deletions.stop();
+    this.#journal.finish();
+  }
+
+  /**
+   * Reads what was committed up to a position.
+   *
+   * @throws StorageError if the journal cannot be read
+   */
+  ingest(to: JournalPosition): void {
+    try {
+      for (const section of this.#journal.read(to)) this.#add(section);
+    } catch (error) {
+      const { failure, message } = toStorageError(error);
+      const isLost = failure === "corrupt" || message.startsWith("ENOENT");
+      throw isLost && this.#layout.hasCopies ? damagedCopy("the journal", "is missing or damaged") : error;
+    }
+    // A session whose copy lacks its last events would assign their numbers again.
+    if (this.#layout.hasCopies && !this.#journal.hasReached(to)) throw damagedCopy("the journal", "is truncated");
+  }
+
+  /**
+   * Applies the pending events of a session.
+   *
+   * @returns false if the disk is full; `read` includes the events all the same
+   * @throws StorageError if the database is corrupt, or if the session is being deleted and is still in the registry
+   */
+  applySession(sessionId: string): boolean {
+    this.#deletions.check(sessionId);
+    const [fault] = this.#applyWhile(([id]) => id === sessionId);
+    if (fault !== undefined && fault.error.failure !== "full") throw fault.error;
+    return fault === undefined;
+  }
+
+  /** Reads the database of a session as if its pending events had been applied. Works while the disk is full. */
+  read<T>(sessionId: string, run: (database: OpenDatabase) => T): T {
+    const backlog = this.#backlogs.get(sessionId);
+    const { database, close } = this.#openOnFullDisk(sessionId);
+    try {
+      if (backlog === undefined) return run(database);
+      const rowOf = () => readSession(database) ?? createSession(database, sessionId, backlog.tenantId, "");
+      return database.runAndRollBack(() => {
+        applySections(
+          database,
+          rowOf,
+          backlog.sections.map(({ section }) => section),
+        );
+        return run(database);
+      });
+    } finally {
+      close();
+    }
+  }
+
+  #openOnFullDisk(sessionId: string): { database: OpenDatabase; close: () => void } {
+    const path = this.#layout.sessionDatabase(sessionId);
+    let database: OpenDatabase;
+    try {
+      if (existsSync(path)) return { database: this.#pool.get({ kind: "session", sessionId }), close: () => undefined };
+      database = openInMemory(path);
+    } catch (error) {
+      if (toStorageError(error).failure !== "full") throw error;
+      database = openExclusively(path);
+    }
+    return { database, close: () => database.close() };
+  }
+
+  /** Applies the pending events of all sessions, at least of one, until `performance.now()` reaches the deadline. */
+  applyAll(deadline = Number.POSITIVE_INFINITY): Fault[] {
+    const faults = this.#applyWhile(
+      () => true,
+      () => performance.now() < deadline,
+    );
+    return [...faults, ...this.rooms.applyAll(deadline)];
+  }
+
+  /**
+   * Updates the registry of a tenant from the pending events. They stay pending, because opening the databases of many sessions takes
+   * seconds.
+   */
+  applyToRegistry(tenantId: string): Fault[] {
+    const pending = [...this.#backlogs].filter(
+      ([, backlog]) => backlog.tenantId === tenantId && backlog.registered < backlog.sections.length,
+    );
+    const behind = new Set<string>();
+    try {
+      const sessions = pending.flatMap(([sessionId, { sections, registered }]) => {
+        const known = registeredSession(this.#pool, tenantId, sessionId);
+        if (known === undefined) return [];
+        const added = sections.slice(registered).map(({ section }) => section);
+        const session = addToRegistered(known, added);
+        if (session === undefined) behind.add(sessionId);
+        return session === undefined ? [] : { ...session, sections: added };
+      });
+      projectSessions(this.#pool, tenantId, sessions);
+    } catch (error) {
+      return [{ sessionId: "", tenantId, error: toStorageError(error) }];
+    }
+    for (const [, backlog] of pending) backlog.registered = backlog.sections.length;
+    return this.#applyWhile(([sessionId]) => behind.has(sessionId));
+  }
+
+  /** Applies the events whose delay has passed, session by session, until `performance.now()` reaches the deadline. */
+  applyUntil(deadline: number): Fault[] {
+    const now = performance.now();
+    const isCrowded = this.#isCrowded;
+    const delay = isCrowded ? CROWDED_DELAY_MS : DELAY_MS;
+    const faults = this.#applyWhile(
+      ([, { since, bytes }]) => now - since >= delay || (isCrowded && bytes >= CROWDED_BYTES),
+      () => performance.now() < deadline,
+    );
+    // Rooms get as much time as sessions, so that neither can keep the other waiting.
+    return [...faults, ...this.rooms.applyAll(performance.now() + deadline - now)];
+  }
+
+  /**
+   * Opens the database of a session and applies its pending events. Starts a new epoch of the log if the file was replaced or is older
+   * than the registry.
+   *
+   * @returns null if the session was deleted
+   * @throws StorageError if the database is corrupt
+   */
+  hydrate(tenantId: string, sessionId: string): HydratedSession | null {
+    if (this.#deletions.has(sessionId) || registeredSession(this.#pool, tenantId, sessionId) === undefined) return null;
+    try {
+      this.#unpark(tenantId, sessionId);
+      if (this.applySession(sessionId)) return this.#hydrate(tenantId, sessionId);
+    } catch (error) {
+      if (toStorageError(error).failure !== "full") throw error;
+    }
+    return this.read(sessionId, (database) => this.#hydrateOnFullDisk(tenantId, sessionId, database));
+  }
+
+  get #isCrowded(): boolean {
+    return this.#backlogs.size > this.#pool.capacity / 2;
+  }
+
+  /** Brings all registries up to date. Opens only the databases of sessions with a turn that has not started, which count the queue. */
+  #applyToRegistries(): Fault[] {
+    const faults = this.#applyWhile(([, { sections }]) => hasUnstartedTurn(sections.map(({ section }) => section)));
+    const tenantIds = new Set([...this.#backlogs.values()].map(({ tenantId }) => tenantId));
+    return [
+      ...faults,
+      ...[...tenantIds].flatMap((tenantId) => this.applyToRegistry(tenantId)),
+      ...this.rooms.applyAll(Number.POSITIVE_INFINITY),
+    ];
+  }
+
+  #hydrate(tenantId: string, sessionId: string): HydratedSession {
+    const database = this.#pool.get({ kind: "session", sessionId });
+    const row = this.#sessionRow(tenantId, sessionId);
+    const replaced = row.fileIdentity !== identityOf(database.path);
+    const rolledBack = (registeredSession(this.#pool, tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
+    if (replaced || rolledBack) {
+      row.epoch = renewEpoch(database);
+      projectSessions(this.#pool, tenantId, [this.#projected(sessionId, row)]);
+    }
+    return { row, ...readOpenTurns(database) };
+  }
+
+  /** @throws StorageError `full` if a new epoch of the log is required, which cannot be stored */
+  #hydrateOnFullDisk(tenantId: string, sessionId: string, database: OpenDatabase): HydratedSession {
+    const registered = registeredSession(this.#pool, tenantId, sessionId);
+    const epoch = registered?.epoch ?? "";
+    const row = readSession(database) ?? createSession(database, sessionId, tenantId, epoch);
+    const replaced = row.fileIdentity !== "" && row.fileIdentity !== identityOf(database.path);
+    if (replaced || (registered?.lastSeq ?? 0) > row.lastSeq) {
+      throw new StorageError("full", "The disk is full. A new epoch of the session log cannot be stored.");
+    }
+    return { row: { ...row, epoch: row.epoch || epoch }, ...readOpenTurns(database) };
+  }
+
+  /** Removes the database of a session that PostgreSQL holds, and drops its pending events. */
+  removeCopy(sessionId: string): void {
+    this.#release(sessionId);
+    this.#removeDatabase(sessionId);
+  }
+
+  #removeDatabase(sessionId: string): void {
+    if (this.#layout.hasCopies) {
+      this.#pool.remove({ kind: "session", sessionId });
+      rmSync(this.#layout.sessionData(sessionId), { recursive: true, force: true });
+    } else {
+      // It is removed with the other files of the session.
+      this.#pool.release({ kind: "session", sessionId });
+    }
+  }
+
+  #applyWhile(include: (entry: [string, Backlog]) => boolean, shouldContinue: () => boolean = () => true): Fault[] {
+    const faults: Fault[] = [];
+    const written = new Map<string, ProjectedSession[]>();
+    for (const [sessionId, backlog] of [...this.#backlogs].filter(include)) {
+      try {
+        const projected = this.#write(sessionId, backlog);
+        if (projected === undefined) this.#release(sessionId);
+        else {
+          const sections = backlog.sections.map(({ section }) => section);
+          written.set(backlog.tenantId, [...(written.get(backlog.tenantId) ?? []), { ...projected, sections }]);
+        }
+      } catch (error) {
+        faults.push(this.#failed(sessionId, backlog, toStorageError(error)));
+      }
+      if (!shouldContinue()) break;
+    }
+    for (const [tenantId, sessions] of written) faults.push(...this.#project(tenantId, sessions));
+    return faults;
+  }
+
+  /** Writes the events of a session to its database. Returns undefined if the session was deleted. */
+  #write(sessionId: string, backlog: Backlog): ProjectedSession | undefined {
+    if (registeredSession(this.#pool, backlog.tenantId, sessionId) === undefined) return undefined;
+    const row = applySections(
+      this.#pool.get({ kind: "session", sessionId }),
+      () => this.#sessionRow(backlog.tenantId, sessionId),
+      backlog.sections.map(({ section }) => section),
+    );
+    return this.#projected(sessionId, row);
+  }
+
+  #project(tenantId: string, sessions: readonly ProjectedSession[]): Fault[] {
+    try {
+      projectSessions(this.#pool, tenantId, sessions);
+    } catch (error) {
+      const failure = toStorageError(error);
+      return sessions.map(({ sessionId }) => ({ sessionId, tenantId, error: failure }));
+    }
+    for (const { sessionId } of sessions) this.#release(sessionId);
+    return [];
+  }
+
+  /** Handles a failure. If the disk is full, the events stay pending and are retried; otherwise they are parked. */
+  #failed(sessionId: string, backlog: Backlog, error: StorageError): Fault {
+    // The gateway exits when a copy is damaged, and parking could fail with an error that hides this.
+    if (error.failure !== "full" && !(this.#layout.hasCopies && isDamage(error))) {
+      try {
+        this.#park(sessionId, backlog);
+      } catch (unparkable) {
+        return { sessionId, tenantId: backlog.tenantId, error: toStorageError(unparkable) };
+      }
+    }
+    return { sessionId, tenantId: backlog.tenantId, error };
+  }
+
+  #sessionRow(tenantId: string, sessionId: string): SessionRow {
+    const database = this.#pool.get({ kind: "session", sessionId });
+    const known = readSession(database);
+    if (known !== undefined) return known;
+    const epoch = registeredSession(this.#pool, tenantId, sessionId)?.epoch ?? "";
+    return createSession(database, sessionId, tenantId, epoch);
+  }
+
+  #projected(sessionId: string, row: SessionRow): ProjectedSession {
+    return { ...row, sessionId, queuedTurns: countQueuedTurns(this.#pool.get({ kind: "session", sessionId })) };
+  }
+
+  #add(placed: JournalSection): void {
+    const { section } = placed;
+    if (section.kind === SECTION.roomEvents) {
+      this.rooms.add(placed);
+      return;
+    }
+    if (section.kind === SECTION.deleted) {
+      const { tenantId, logId: sessionId, payload } = section;
+      const pending = this.#take(sessionId);
+      this.#removeDatabase(sessionId);
+      // Deletions recorded by version 0.1.0 have no origin.
+      const origin = payload.length === 0 ? BY_GATEWAY : (JSON.parse(payload.toString("utf8")) as Origin);
+      const sections = pending.map((earlier) => earlier.section);
+      this.#deletions.add(tenantId, sessionId, { origin, sections }, () => this.#journal.release([...pending, placed]));
+      return;
+    }
+    if (this.#deletions.has(section.logId)) {
+      // A journal that is read again contains events of the deleted session.
+      this.#journal.release([placed]);
+      return;
+    }
+    const backlog = this.#backlogs.get(section.logId) ?? {
+      tenantId: section.tenantId,
+      sections: [],
+      registered: 0,
+      bytes: 0,
+      since: performance.now(),
+    };
+    backlog.sections.push(placed);
+    backlog.bytes += section.payload.length;
+    this.#bytes += section.payload.length;
+    this.#backlogs.set(section.logId, backlog);
+  }
+
+  #release(sessionId: string): void {
+    this.#journal.release(this.#take(sessionId));
+  }
+
+  /** Removes the pending events of a session from the backlog, and returns them. The journal keeps them until they are released. */
+  #take(sessionId: string): JournalSection[] {
+    const backlog = this.#backlogs.get(sessionId);
+    if (backlog === undefined) return [];
+    this.#backlogs.delete(sessionId);
+    this.#bytes -= backlog.bytes;
+    return backlog.sections;
+  }
+
+  /** Saves the events of a session to a file beside its corrupt database, so that the journal can be removed. */
+  #park(sessionId: string, backlog: Backlog): void {
+    const sections = backlog.sections.map(({ section }) => section);
+    appendFileSync(join(this.#layout.sessionData(sessionId), PARKED), encodeSections(sections));
+    this.#release(sessionId);
+  }
+
+  /** Applies parked events. If the database is still corrupt, they stay parked. */
+  #unpark(tenantId: string, sessionId: string): void {
+    const path = join(this.#layout.sessionData(sessionId), PARKED);
+    if (!existsSync(path)) return;
+    const { sections } = decodeBatches(readFileSync(path));
+    const row = applySections(this.#pool.get({ kind: "session", sessionId }), () => this.#sessionRow(tenantId, sessionId), sections);
+    projectSessions(this.#pool, tenantId, [{ ...this.#projected(sessionId, row), sections }]);
+    rmSync(path);
+  }
+}

@@ -1,0 +1,153 @@
+import type Database from "better-sqlite3";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+
+type PreparedStatement = Database.Statement<unknown[]>;
+
+/** Size of a page of a database. */
+const PAGE_BYTES = 4096;
+/** Estimate of what the change of a row adds to the write-ahead log: a page of the table and those of its indexes. */
+const ROW_BYTES = 4 * PAGE_BYTES;
+
+/** A database with its prepared statements. */
+export class OpenDatabase {
+  readonly path: string;
+  /** Size of the write-ahead log from which a checkpoint runs even if the writer is busy. */
+  readonly largestLog: number;
+  readonly #database: Database.Database;
+  readonly #statements = new Map<string, PreparedStatement>();
+  /** Estimated number of bytes written since the last checkpoint. Measuring them takes a third of the time of a small change. */
+  bytesToCheckpoint = 0;
+  /** Runs each checkpoint, so that a pool can tell these changes of the file from those of other programs. */
+  aroundCheckpoint: <T>(run: () => T) => T = (run) => run();
+  #isRehearsing = false;
+
+  constructor(path: string, database: Database.Database, largestLog = Number.POSITIVE_INFINITY) {
+    this.path = path;
+    this.#database = database;
+    this.largestLog = largestLog;
+  }
+
+  /** Returns a prepared statement, which is cached. */
+  statement(sql: string): PreparedStatement {
+    let statement = this.#statements.get(sql);
+    if (statement === undefined) {
+      statement = this.#database.prepare(sql);
+      this.#statements.set(sql, statement);
+    }
+    return statement;
+  }
+
+  /** Runs several statements. */
+  execute(sql: string): void {
+    this.#database.exec(sql);
+  }
+
+  /**
+   * Runs a function in a transaction, which is rolled back if the function throws. Within `runAndRollBack` it starts no transaction of
+   * its own.
+   */
+  transaction<T>(run: () => T): T {
+    if (this.#isRehearsing) return run();
+    this.statement("BEGIN IMMEDIATE").run();
+    try {
+      const result = run();
+      this.statement("COMMIT").run();
+      return result;
+    } catch (error) {
+      if (this.isInTransaction) this.statement("ROLLBACK").run();
+      throw error;
+    }
+  }
+
+  /** Runs a function within a transaction. Rolls back only its own changes if it throws. */
+  savepoint<T>(run: () => T): T {
+    this.statement("SAVEPOINT change").run();
+    try {
+      const result = run();
+      this.statement("RELEASE change").run();
+      return result;
+    } catch (error) {
+      if (this.isInTransaction) {
+        this.statement("ROLLBACK TO change").run();
+        this.statement("RELEASE change").run();
+      }
+      throw error;
+    }
+  }
+
+  /** Whether a transaction is open. After some errors, such as a full disk, SQLite rolls back the whole transaction. */
+  get isInTransaction(): boolean {
+    return this.#database.inTransaction;
+  }
+
+  /** Runs a function and rolls back its changes. No other connection sees them, and nothing is written to disk. */
+  runAndRollBack<T>(run: () => T): T {
+    this.#database.pragma("cache_spill = 0");
+    this.statement("BEGIN IMMEDIATE").run();
+    this.#isRehearsing = true;
+    try {
+      return run();
+    } finally {
+      this.#isRehearsing = false;
+      if (this.isInTransaction) this.statement("ROLLBACK").run();
+      this.#database.pragma("cache_spill = 1");
+    }
+  }
+
+  /** Counts changed rows and the texts in them towards the next checkpoint. */
+  countRows(rows: number, textLength = 0): void {
+    this.bytesToCheckpoint += rows * ROW_BYTES + textLength;
+  }
+
+  /** Whether the write-ahead log has reached a size since the last checkpoint. */
+  hasLogOf(bytes: number): boolean {
+    if (this.bytesToCheckpoint < bytes) return false;
+    // Until the checkpoint, and after one that fails, only further changes count.
+    this.bytesToCheckpoint = 0;
+    const { log, checkpointed } = this.statement("PRAGMA wal_checkpoint(NOOP)").get() as { log: number; checkpointed: number };
+    const exact = (log - checkpointed) * PAGE_BYTES;
+    if (exact >= bytes) return true;
+    this.bytesToCheckpoint = exact;
+    return false;
+  }
+
+  /**
+   * Writes the write-ahead log to the database file, as far as open readers permit. Does nothing if the database was closed.
+   *
+   * @throws an error of SQLite, for example if the disk is full. What was committed stays in the log.
+   */
+  checkpoint(): void {
+    if (this.#database.open) this.aroundCheckpoint(() => this.#database.pragma("wal_checkpoint(PASSIVE)"));
+  }
+
+  /** Like `checkpoint`, and truncates the log. Does not wait for readers: returns false if one is in the way. */
+  truncateLog(): boolean {
+    const timeout = this.#database.pragma("busy_timeout", { simple: true });
+    this.#database.pragma("busy_timeout = 0");
+    try {
+      return this.#truncateLog();
+    } finally {
+      this.#database.pragma(`busy_timeout = ${timeout}`);
+    }
+  }
+
+  /** Rewrites the database and empties its write-ahead log, so that neither holds deleted rows. */
+  vacuum(): void {
+    this.#database.exec("VACUUM");
+    if (!this.#truncateLog()) throw new StorageError("failed", "Another program is reading the database.");
+  }
+
+  /** Returns the content of the database, including its write-ahead log. */
+  serialize(): Buffer {
+    return this.#database.serialize();
+  }
+
+  close(): void {
+    this.#database.close();
+  }
+
+  #truncateLog(): boolean {
+    const { busy } = this.aroundCheckpoint(() => this.statement("PRAGMA wal_checkpoint(TRUNCATE)").get() as { busy: number });
+    return busy === 0;
+  }
+}

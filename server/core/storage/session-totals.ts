@@ -1,0 +1,106 @@
+import type {
+  Cost,
+  FileChanged,
+  FileRestored,
+  QueueUpdated,
+  SessionRewound,
+  SessionState,
+  SessionStatus,
+  TurnUsage,
+} from "../../../generated/gateway/types.ts";
+import { addDecimals } from "../util/decimal.ts";
+
+/** Data of a session that is derived from its log. */
+export interface SessionTotals {
+  status: SessionStatus;
+  lastSeq: number;
+  /** Unix milliseconds of the last event for which `isUpdate` holds. */
+  updatedAt: number;
+  inputTokens: number;
+  outputTokens: number;
+  cost: Cost | null;
+}
+
+export const EMPTY_TOTALS: SessionTotals = { status: "inactive", lastSeq: 0, updatedAt: 0, inputTokens: 0, outputTokens: 0, cost: null };
+
+/** Columns of a database that contain the totals. */
+export interface StoredTotals {
+  status: SessionStatus;
+  last_seq: number;
+  updated_at: number;
+  input_tokens: number;
+  output_tokens: number;
+  cost_amount: string | null;
+  cost_currency: string | null;
+}
+
+export function totalsOf(row: StoredTotals): SessionTotals {
+  return {
+    status: row.status,
+    lastSeq: row.last_seq,
+    updatedAt: row.updated_at,
+    inputTokens: row.input_tokens,
+    outputTokens: row.output_tokens,
+    cost: row.cost_amount !== null && row.cost_currency !== null ? { amount: row.cost_amount, currency: row.cost_currency } : null,
+  };
+}
+
+/** Events that change more than `lastSeq` and `updatedAt`. The others need not be parsed. */
+export type CountedEvent =
+  | SessionState
+  | FileChanged
+  | FileRestored
+  | QueueUpdated
+  | SessionRewound
+  | { type: "turn_started" | "turn_error"; turnId: string }
+  | { type: "turn_complete" | "turn_stopped"; turnId: string; usage: TurnUsage };
+
+const COUNTED = new Set<string>([
+  "session_state",
+  "turn_started",
+  "turn_complete",
+  "turn_stopped",
+  "turn_error",
+  "file_changed",
+  "file_restored",
+  "queue.updated",
+  "session_rewound",
+]);
+
+export function isCounted(type: string): boolean {
+  return COUNTED.has(type);
+}
+
+/** Whether an event sets `updatedAt`. The end of an agent does not, so that sessions keep their order when the gateway restarts. */
+export function isUpdate(event: { readonly type: string; readonly status?: unknown }): boolean {
+  return event.type !== "session_state" || (event.status !== "deactivating" && event.status !== "inactive");
+}
+
+/** Returns the totals after an event. */
+export function addEvent(totals: SessionTotals, event: CountedEvent): SessionTotals {
+  switch (event.type) {
+    case "session_state":
+      return { ...totals, status: event.status };
+    case "turn_complete":
+    case "turn_stopped":
+      return addUsage(totals, event.usage);
+    default:
+      return totals;
+  }
+}
+
+function addUsage(totals: SessionTotals, usage: TurnUsage): SessionTotals {
+  return {
+    ...totals,
+    inputTokens: totals.inputTokens + usage.inputTokens,
+    outputTokens: totals.outputTokens + usage.outputTokens,
+    cost: addCost(totals.cost, usage.cost),
+  };
+}
+
+/** Adds a cost to a sum. Ignores a cost in a different currency. */
+export function addCost(sum: Cost | null, cost: Cost | undefined): Cost | null {
+  if (cost === undefined) return sum;
+  if (sum === null) return cost;
+  return cost.currency === sum.currency ? { amount: addDecimals(sum.amount, cost.amount), currency: sum.currency } : sum;
+}

@@ -1,0 +1,32 @@
+import Database from "better-sqlite3";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Layout } from "./layout.ts";
+import { OpenDatabase } from "./open-database.ts";
+import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS } from "./schema.ts";
+
+/**
+ * Opens `platform.db` in another process than the gateway, which may be running and use it at the same time.
+ *
+ * @throws StorageError `outdated` if this version of the gateway has not used the data folder yet, as only the gateway creates and
+ * migrates databases
+ */
+export function openSharedPlatform({ platform }: Layout): OpenDatabase {
+  return openShared(platform, PLATFORM_MIGRATIONS.length);
+}
+
+/** Opens the registry of a tenant. Otherwise like `openSharedPlatform`. */
+export function openSharedRegistry(layout: Layout, tenantId: string): OpenDatabase {
+  return openShared(layout.registry(tenantId), REGISTRY_MIGRATIONS.length);
+}
+
+function openShared(path: string, expected: number): OpenDatabase {
+  const database = new Database(path, { fileMustExist: true });
+  try {
+    const version = Number(database.pragma("user_version", { simple: true }));
+    if (version !== expected) throw new StorageError("outdated", "The database has another version than this program.");
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+  return new OpenDatabase(path, database);
+}

@@ -1,0 +1,85 @@
+import { Worker } from "node:worker_threads";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { TransferredError } from "./fault.ts";
+import type { CallMessage, ThreadMessage, ThreadOptions } from "./requests.ts";
+
+const ENTRY = new URL("./thread-entry.js", import.meta.url);
+
+interface PendingCall {
+  resolve: (result: never) => void;
+  reject: (error: Error) => void;
+}
+
+/** Receives errors that occurred in the background. */
+export type FaultListener = (fault: { sessionId: string; tenantId: string; error: TransferredError }) => void;
+
+/** Request and result types of the functions of a thread. */
+export type Calls<T> = { [Name in keyof T]: { request: unknown; result: unknown } };
+
+/** Calls functions in a worker thread. */
+export class ThreadClient<C extends Calls<C>> {
+  /** Called with the error of each call that fails, and of each fault. */
+  onError: (error: TransferredError) => void = () => undefined;
+  readonly #worker: Worker;
+  readonly #pending = new Map<number, PendingCall>();
+  #nextId = 1;
+  #ended: Error | undefined;
+
+  /** @param onRecorded receives the tenants whose journals have new entries */
+  constructor(
+    module: URL,
+    options: Omit<ThreadOptions, "module">,
+    onFault: FaultListener,
+    onRecorded: (tenantIds: readonly string[]) => void = () => undefined,
+  ) {
+    this.#worker = new Worker(ENTRY, { workerData: { ...options, module: module.href } satisfies ThreadOptions });
+    this.#worker.on("message", (message: ThreadMessage) => {
+      if ("error" in message) this.onError(message.error);
+      if ("fault" in message) {
+        this.onError(message.fault.error);
+        onFault(message.fault);
+      } else if ("recorded" in message) onRecorded(message.recorded);
+      else this.#settle(message);
+    });
+    this.#worker.on("error", (error) => this.#end(error));
+    this.#worker.on("exit", (code) => this.#end(new StorageError("failed", `A storage thread exited with code ${code}.`)));
+  }
+
+  /** Whether the thread has exited or failed. */
+  get hasEnded(): boolean {
+    return this.#ended !== undefined;
+  }
+
+  /**
+   * Calls a function in the thread.
+   *
+   * @throws StorageError as thrown there, or `failed` if the thread has exited
+   */
+  call<Name extends keyof C & string>(call: Name, request: C[Name]["request"]): Promise<C[Name]["result"]> {
+    if (this.#ended !== undefined) return Promise.reject(this.#ended);
+    return new Promise((resolve, reject) => {
+      const id = this.#nextId++;
+      this.#pending.set(id, { resolve, reject });
+      this.#worker.postMessage({ id, call, request } satisfies CallMessage);
+    });
+  }
+
+  /** Stops the thread. */
+  async terminate(): Promise<void> {
+    await this.#worker.terminate();
+  }
+
+  #settle(message: Exclude<ThreadMessage, { fault: unknown } | { recorded: unknown }>): void {
+    const pending = this.#pending.get(message.id);
+    if (pending === undefined) return;
+    this.#pending.delete(message.id);
+    if ("error" in message) pending.reject(new StorageError(message.error.failure, message.error.message));
+    else pending.resolve(message.result as never);
+  }
+
+  #end(error: Error): void {
+    this.#ended ??= error;
+    for (const { reject } of this.#pending.values()) reject(this.#ended);
+    this.#pending.clear();
+  }
+}

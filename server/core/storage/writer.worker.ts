@@ -1,0 +1,201 @@
+import { mkdirSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { workerData } from "node:worker_threads";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { databaseCalls } from "./database-calls.ts";
+import { DatabasePool, type OpenDatabase } from "./database-pool.ts";
+import type { Fault } from "./fault.ts";
+import { lockFolder } from "./folder-lock.ts";
+import { Layout } from "./layout.ts";
+import { LogApplier } from "./log-applier.ts";
+import { readEvents } from "./read-events.ts";
+import type { ThreadOptions, WriterCalls } from "./requests.ts";
+import { openRoomLog } from "./room-database.ts";
+import { post, serveCalls } from "./thread.ts";
+
+/** Interval for applying events whose delay has passed, in ms. */
+const APPLY_INTERVAL_MS = 50;
+/** Time after which applying events is interrupted to handle other calls, in ms. */
+const APPLY_SLICE_MS = 4;
+/** Size of the backlog from which it is applied before further commits. */
+const BACKLOG_BYTES = 64 * 1024 * 1024;
+/** Time without calls after which checkpoints run, in ms. */
+const IDLE_MS = 1000;
+/** Size of a write-ahead log from which a checkpoint runs if the writer is idle. */
+const IDLE_WAL_BYTES = 256 * 1024;
+/** Delay before new entries in journals are announced, in ms. */
+const ANNOUNCE_MS = 20;
+/** Delay before applying events is retried after a failure, in ms. */
+const RETRY_MS = 1000;
+
+const { root, databases } = workerData as ThreadOptions;
+const layout = new Layout(root);
+lockFolder(layout.root);
+mkdirSync(layout.journal, { recursive: true });
+const pool = new DatabasePool({ layout, capacity: databases, readonly: false });
+const applier = new LogApplier({ pool, layout, onFault: (fault) => report([fault]) });
+/** Databases whose write-ahead log is being written to the disk. */
+const emptying = new Set<OpenDatabase>();
+let applyTimer: NodeJS.Timeout | undefined;
+let idleTimer: NodeJS.Timeout | undefined;
+let announceTimer: NodeJS.Timeout | undefined;
+
+serveCalls<WriterCalls>(
+  {
+    recover() {
+      const { nextSegment, unreadableBytes, faults } = applier.recover(true);
+      report(faults);
+      return { nextSegment, unreadableBytes };
+    },
+    ...databaseCalls(pool),
+    committed({ position }: WriterCalls["committed"]["request"]) {
+      applier.ingest(position);
+      return applier.backlogBytes <= BACKLOG_BYTES;
+    },
+    reduceBacklog() {
+      const faults = applier.applyAll(performance.now() + APPLY_SLICE_MS);
+      report(faults);
+      // What could not be applied is retried in the background.
+      return faults.length > 0 || applier.backlogBytes <= BACKLOG_BYTES;
+    },
+    applyJournal({ position, scope }: WriterCalls["applyJournal"]["request"]) {
+      applier.ingest(position);
+      if ("sessionId" in scope) {
+        // The reader thread is next, and would take a missing copy for an empty log.
+        pool.verify({ kind: "session", sessionId: scope.sessionId });
+        return applier.applySession(scope.sessionId);
+      }
+      report(applier.applyToRegistry(scope.tenantId));
+      return true;
+    },
+    query({ sessionId, sql, params }: WriterCalls["query"]["request"]) {
+      return applier.read(sessionId, (opened) => opened.statement(sql).all(...params));
+    },
+    events(request: WriterCalls["events"]["request"]) {
+      return applier.read(request.sessionId, (opened) => readEvents(opened, request));
+    },
+    hydrate({ position, tenantId, sessionId }: WriterCalls["hydrate"]["request"]) {
+      applier.ingest(position);
+      return applier.hydrate(tenantId, sessionId);
+    },
+    applyRoomEvents({ position, tenantId }: WriterCalls["applyRoomEvents"]["request"]) {
+      applier.ingest(position);
+      applier.rooms.apply(tenantId);
+      return null;
+    },
+    openRoomLog({ position, tenantId, log }: WriterCalls["openRoomLog"]["request"]) {
+      applier.ingest(position);
+      applier.rooms.apply(tenantId);
+      return openRoomLog(pool.get({ kind: "rooms", tenantId }), log);
+    },
+    closeRooms({ position, tenantId }: WriterCalls["closeRooms"]["request"]) {
+      applier.ingest(position);
+      try {
+        applier.rooms.apply(tenantId);
+      } catch (error) {
+        // A corrupt database must not prevent that its tenant is suspended or purged.
+        report([{ sessionId: "", tenantId, error: toStorageError(error) }]);
+      }
+      pool.release({ kind: "rooms", tenantId });
+      return null;
+    },
+    release({ position, databases }: WriterCalls["release"]["request"]) {
+      applier.ingest(position);
+      report(applier.applyAll());
+      for (const database of databases) pool.release(database);
+      return null;
+    },
+    vacuum({ database }: WriterCalls["vacuum"]["request"]) {
+      pool.get(database).vacuum();
+      return null;
+    },
+    removeCopy({ position, sessionId }: WriterCalls["removeCopy"]["request"]) {
+      applier.ingest(position);
+      applier.removeCopy(sessionId);
+      return null;
+    },
+    close({ position }: WriterCalls["close"]["request"]) {
+      clearTimeout(applyTimer);
+      clearTimeout(idleTimer);
+      clearTimeout(announceTimer);
+      applier.ingest(position);
+      report(applier.applyAll());
+      applier.finish();
+      pool.close();
+      return null;
+    },
+  },
+  schedule,
+);
+
+function report(faults: readonly Fault[]): void {
+  for (const { sessionId, tenantId, error } of faults) {
+    post({ fault: { sessionId, tenantId, error: { failure: error.failure, message: error.message } } });
+  }
+}
+
+/** Announces new entries in journals soon. Many changes are announced together, because a message costs as much as a change. */
+function announceEntries(): void {
+  if (pool.recorded.size === 0) return;
+  announceTimer ??= setTimeout(() => {
+    announceTimer = undefined;
+    post({ recorded: [...pool.recorded] });
+    pool.recorded.clear();
+  }, ANNOUNCE_MS);
+}
+
+/** Schedules the background work: applying events soon, and checkpoints when the writer is idle, or at once if a log is large. */
+function schedule(): void {
+  announceEntries();
+  checkpointLogs();
+  if (applier.backlogBytes > 0 && applyTimer === undefined) applyTimer = setTimeout(applySlice, APPLY_INTERVAL_MS);
+  idleTimer?.refresh();
+  idleTimer ??= setTimeout(() => checkpointLogs(IDLE_WAL_BYTES), IDLE_MS);
+}
+
+function applySlice(): void {
+  applyTimer = undefined;
+  const before = applier.backlogBytes;
+  const faults = applier.applyUntil(performance.now() + APPLY_SLICE_MS);
+  report(faults);
+  announceEntries();
+  checkpointLogs();
+  if (applier.backlogBytes === 0) return;
+  const wait = faults.length > 0 ? RETRY_MS : APPLY_INTERVAL_MS;
+  applyTimer = setTimeout(applySlice, applier.backlogBytes === before ? wait : 0);
+}
+
+/** Empties write-ahead logs of a size. Without a size, those that are too large. */
+function checkpointLogs(from = Number.POSITIVE_INFINITY): void {
+  for (const database of pool.values()) {
+    reportingFailures(() => {
+      if (!database.hasLogOf(Math.min(from, database.largestLog))) return;
+      // The log grows faster than the disk writes it.
+      if (emptying.has(database)) database.checkpoint();
+      else void emptyLog(database);
+    });
+  }
+}
+
+/** Waits for the disk before the checkpoint, which would otherwise delay all calls until the disk has written the log. */
+async function emptyLog(database: OpenDatabase): Promise<void> {
+  emptying.add(database);
+  try {
+    const log = await open(`${database.path}-wal`, "r+");
+    await log.datasync().finally(() => log.close());
+  } catch {
+    // The checkpoint writes the log, too, and reports the failure.
+  }
+  emptying.delete(database);
+  reportingFailures(() => database.checkpoint());
+}
+
+function reportingFailures(checkpoint: () => void): void {
+  try {
+    checkpoint();
+  } catch (error) {
+    // The log has everything that was committed, so this affects nobody yet.
+    const { failure, message } = toStorageError(error);
+    report([{ sessionId: "", tenantId: "", error: new StorageError(failure, `Emptying a write-ahead log failed: ${message}`) }]);
+  }
+}

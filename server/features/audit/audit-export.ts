@@ -1,0 +1,50 @@
+import { serializeAuditEntry } from "../../../generated/gateway/serializers.ts";
+import type { AuditEntry } from "../../../generated/gateway/types.ts";
+import { csvCell } from "../../core/util/csv-cell.ts";
+import type { EntryFilter, JournalReader } from "./journal-reader.ts";
+import { toAuditEntry } from "./present-entry.ts";
+
+const PAGE = 1000;
+const COLUMNS = [
+  "sequence",
+  "time",
+  "type",
+  "subject",
+  "subjectname",
+  "actor",
+  "actorname",
+  "address",
+  "correlationid",
+  "data",
+  "before",
+  "after",
+  "id",
+] as const;
+
+/** Writes one entry as a line. */
+type Format = (entry: AuditEntry) => string;
+
+/** Yields the audit as JSON Lines, oldest entry first. */
+export function exportJsonLines(reader: JournalReader, tenantId: string, filter: EntryFilter): AsyncGenerator<string> {
+  return exportLines(reader, tenantId, filter, (entry) => `${serializeAuditEntry(entry)}\n`);
+}
+
+/** Yields the audit as CSV (RFC 4180), oldest entry first. */
+export async function* exportCsv(reader: JournalReader, tenantId: string, filter: EntryFilter): AsyncGenerator<string> {
+  yield `${COLUMNS.join(",")}\r\n`;
+  yield* exportLines(reader, tenantId, filter, (entry) => `${COLUMNS.map((column) => csvCell(textOf(entry[column]))).join(",")}\r\n`);
+}
+
+async function* exportLines(reader: JournalReader, tenantId: string, filter: EntryFilter, format: Format): AsyncGenerator<string> {
+  for (let start = 0, isAtEnd = false; !isAtEnd; ) {
+    const { rows, reached, isComplete } = await reader.read(tenantId, { ...filter, scope: "audit", order: "oldest", start, limit: PAGE });
+    if (rows.length > 0) yield rows.map((row) => format(toAuditEntry(tenantId, row, false))).join("");
+    start = reached;
+    isAtEnd = isComplete;
+  }
+}
+
+function textOf(value: unknown): string {
+  if (value === undefined || value === null) return "";
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
+}

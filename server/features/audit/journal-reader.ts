@@ -1,0 +1,126 @@
+import type { EntryOrder } from "../../../generated/gateway/types.ts";
+import { foldText } from "../../core/storage/fold-text.ts";
+import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import type { SqlValue } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { containsWord, NAME_COLUMNS } from "./entry-names.ts";
+
+/** An entry, with names that people know. */
+export interface JournalRow extends StoredEntry {
+  /** Current names of the originator and the resource; null if there are none. Only in the scope `audit`. */
+  actor_name?: string | null;
+  subject_name?: string | null;
+}
+
+/** Conditions that entries have to meet. */
+export interface EntryFilter {
+  /** Beginnings of types, separated by commas. */
+  type?: string;
+  subject?: string;
+  actor?: string;
+  from?: string;
+  to?: string;
+  /** Words that the entry or its names contain. */
+  search?: string;
+}
+
+/** Entries that a caller may read: all, those about sessions, or those of the audit. */
+export type EntryScope = "all" | "sessions" | "audit";
+
+export interface ReadOptions extends EntryFilter {
+  scope: EntryScope;
+  order: EntryOrder;
+  /** Position beside the first entry; undefined for the end of the journal at which the order begins. */
+  start: number | undefined;
+  limit: number;
+}
+
+/** Part of a journal. */
+export interface EntryRun {
+  rows: JournalRow[];
+  /** Position from which to continue. */
+  reached: number;
+  /** Whether the end of the journal was reached. */
+  isComplete: boolean;
+}
+
+/** Maximum number of entries that one query examines, so that a filter that matches few of them does not block other reads. */
+const EXAMINED = 100_000;
+/** Maximum number of queries for a page. */
+const QUERIES = 5;
+
+const SCOPES: Readonly<Record<EntryScope, string>> = {
+  all: "TRUE",
+  sessions: "subject >= 'sessions/' AND subject < 'sessions0'",
+  audit: "change IS NOT NULL",
+};
+
+/** Reads the journal of a tenant. */
+export class JournalReader {
+  readonly #storage: Pick<Storage, "query">;
+
+  constructor(storage: Pick<Storage, "query">) {
+    this.#storage = storage;
+  }
+
+  /** Returns the ID of the entry with a number; null if there is none. */
+  async idOf(tenantId: string, sequence: number): Promise<string | null> {
+    const [entry] = await this.#query<{ id: string }>(tenantId, "SELECT id FROM journal WHERE sequence = ?", [sequence]);
+    return entry?.id ?? null;
+  }
+
+  /** Returns the entry with a number; null if there is none. */
+  async find(tenantId: string, sequence: number): Promise<JournalRow | null> {
+    const [entry] = await this.#query<JournalRow>(tenantId, "SELECT * FROM journal WHERE sequence = ?", [sequence]);
+    return entry ?? null;
+  }
+
+  /** Returns the numbers of the oldest and the newest entry; 0 if the journal is empty. */
+  async ends(tenantId: string): Promise<{ oldest: number; newest: number }> {
+    const [ends] = await this.#query<{ oldest: number | null; newest: number | null }>(
+      tenantId,
+      "SELECT (SELECT min(sequence) FROM journal) AS oldest, (SELECT max(sequence) FROM journal) AS newest",
+    );
+    return { oldest: ends?.oldest ?? 0, newest: ends?.newest ?? 0 };
+  }
+
+  /** Reads entries in one direction. */
+  async read(tenantId: string, { scope, order, start, limit, ...filter }: ReadOptions): Promise<EntryRun> {
+    const { oldest, newest } = await this.ends(tenantId);
+    const isForward = order === "oldest";
+    // A cursor may point before the entries that still exist, or behind those of a journal that was restored from a backup.
+    let position = isForward ? Math.max(start ?? 0, oldest - 1) : Math.min(start ?? newest + 1, newest + 1);
+    const { conditions, params } = conditionsOf(filter);
+    const rows: JournalRow[] = [];
+    for (let query = 0; query < QUERIES; query++) {
+      if (isForward ? position >= newest : position <= oldest) return { rows, reached: position, isComplete: true };
+      const [low, high] = isForward ? [position + 1, position + EXAMINED] : [position - EXAMINED, position - 1];
+      const columns = scope === "audit" ? `*, ${NAME_COLUMNS}` : "*";
+      const sql = `SELECT ${columns} FROM journal WHERE sequence BETWEEN ? AND ? AND ${[SCOPES[scope], ...conditions].join(" AND ")}
+        ORDER BY sequence ${isForward ? "ASC" : "DESC"} LIMIT ?`;
+      rows.push(...(await this.#query<JournalRow>(tenantId, sql, [low, high, ...params, limit - rows.length])));
+      const last = rows.at(-1);
+      if (rows.length === limit && last !== undefined) return { rows, reached: last.sequence, isComplete: false };
+      position = isForward ? Math.min(high, newest) : Math.max(low, oldest);
+    }
+    return { rows, reached: position, isComplete: false };
+  }
+
+  #query<Row>(tenantId: string, sql: string, params: SqlValue[] = []): Promise<Row[]> {
+    return this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params);
+  }
+}
+
+function conditionsOf({ type, subject, actor, from, to, search }: EntryFilter): { conditions: string[]; params: SqlValue[] } {
+  const types = type?.split(",").filter((name) => name !== "") ?? [];
+  const parts: [condition: string, ...SqlValue[]][] = [];
+  if (types.length > 0)
+    parts.push([`(${types.map(() => "substr(type, 1, length(?)) = ?").join(" OR ")})`, ...types.flatMap((name) => [name, name])]);
+  if (subject !== undefined) parts.push(["subject = ?", subject]);
+  if (actor !== undefined) parts.push(["actor = ?", actor]);
+  if (from !== undefined) parts.push(["time >= ?", Date.parse(from)]);
+  if (to !== undefined) parts.push(["time < ?", Date.parse(to)]);
+  const words = search === undefined ? [] : foldText(search).split(/\s+/);
+  parts.push(...words.filter((word) => word !== "").map(containsWord));
+  return { conditions: parts.map(([condition]) => condition), params: parts.flatMap(([, ...params]) => params) };
+}

@@ -1,0 +1,17 @@
+import type { PatchOperation } from "../../../generated/gateway/types.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+
+/** Returns the JSON Patch (RFC 6902) that leads from one value to another. Arrays that differ are replaced as a whole. */
+export function diffOf(before: unknown, after: unknown, path = ""): PatchOperation[] {
+  if (!isRecord(before) || !isRecord(after)) {
+    return JSON.stringify(before) === JSON.stringify(after) ? [] : [{ op: "replace", path, value: after }];
+  }
+  const pathOf = (name: string) => `${path}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`;
+  const removed = Object.keys(before).filter((name) => !Object.hasOwn(after, name));
+  return [
+    ...removed.map((name) => ({ op: "remove", path: pathOf(name) }) as const),
+    ...Object.entries(after).flatMap(([name, value]) =>
+      Object.hasOwn(before, name) ? diffOf(before[name], value, pathOf(name)) : [{ op: "add", path: pathOf(name), value } as const],
+    ),
+  ];
+}

@@ -1,0 +1,132 @@
+import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
+import { Call } from "../../core/request/call.ts";
+import type { Member } from "../../core/request/membership.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Subscriber } from "../../sessions/log/broadcaster.ts";
+import { type BackgroundSessions, nullIfDeleted } from "../../sessions/owners/background-sessions.ts";
+import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionsService } from "../../sessions/sessions-service.ts";
+import { runLocalTurn } from "./local-turn.ts";
+import { RemoteTurns, type RemoteTurnsOptions } from "./remote-turns.ts";
+
+export interface AgentTurnsOptions extends RemoteTurnsOptions {
+  readonly sessions: Pick<SessionsService, "createSession">;
+  readonly background: Pick<BackgroundSessions, "summary">;
+  readonly owners: Pick<OwnerCalls, "serve" | "reach">;
+  readonly catalogue: Pick<AgentCatalogue, "defaultType">;
+  /** Returns the agent of a project's new sessions; undefined if it has none. */
+  readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
+}
+
+/** A turn that the gateway runs for a member. */
+export interface AgentTurn {
+  /** Member for whom the turn runs, with the permissions that they have now. */
+  readonly owner: Member;
+  readonly prompt: string;
+  /** Identifies the turn within its session. A repeated call with the same ID starts no second turn, but waits for the first one. */
+  readonly clientTurnId: string;
+  /** Session to continue. A new one is created if this is null, or if the session was archived or deleted. */
+  readonly sessionId: string | null;
+  /** Settings of a new session. The agent is by default that of the project, or the default one of the gateway. */
+  readonly newSession: {
+    readonly name: string;
+    readonly agentType: string | undefined;
+    readonly projectId: string | undefined;
+    readonly metadata: Readonly<Record<string, unknown>>;
+  };
+  /** Returns the statements that store the ID of a new session. They are committed together with it, so that a repeated call can continue it. */
+  readonly onCreated: (session: SessionRecord) => Statement[];
+  /** Stores the IDs of session and turn before the turn begins. They are put in front of the parameters. */
+  readonly assignment?: Statement;
+  /** ID by which the journal and the log identify the cause of the turn. */
+  readonly correlationId: string;
+  /** Maximum cost in credits; null if there is no limit. */
+  readonly maxCost: string | null;
+  /** Receives the credits that the turn has cost so far. */
+  readonly onSpent?: (credits: string) => void;
+  /** Stops the turn. A `LaterError` as the reason interrupts the call instead; the turn is not affected. */
+  readonly signal: AbortSignal;
+}
+
+/** Outcome of a turn that the gateway has run for a member. */
+export interface AgentTurnResult {
+  readonly sessionId: string;
+  readonly turnId: string;
+  readonly outcome: "completed" | "stopped" | "failed";
+  /** Everything that the agent wrote, as far as the last event of the turn has it. */
+  readonly text: string;
+  /** In credits, whether or not they were charged; null if the turn was free. */
+  readonly cost: string | null;
+  /** Null unless the turn has failed. */
+  readonly error: { readonly code: ErrorCode; readonly message: string } | null;
+}
+
+/** Number of times that a turn is started if the gateway is restarted while it runs. */
+const ATTEMPTS = 3;
+
+/** Runs turns for members who are not connected, and waits for their end, on whichever gateway their sessions are. */
+export class AgentTurns {
+  readonly #options: AgentTurnsOptions;
+  readonly #remote: RemoteTurns;
+
+  constructor(options: AgentTurnsOptions) {
+    this.#options = options;
+    this.#remote = new RemoteTurns(options);
+  }
+
+  /**
+   * Runs a turn. Resolves when it has ended. A turn that a restart of the gateway has interrupted is repeated.
+   *
+   * @throws GatewayError if the turn cannot be started
+   * @throws LaterError see `AgentTurn.signal`
+   */
+  async run(turn: AgentTurn): Promise<AgentTurnResult> {
+    turn.signal.throwIfAborted();
+    requirePermission(turn.owner, "session:write");
+    const sessionId = (await this.#known(turn)) ?? (await this.#create(turn));
+    for (let attempt = 1; ; attempt++) {
+      const clientTurnId = attempt === 1 ? turn.clientTurnId : `${turn.clientTurnId}.${attempt}`;
+      const result = await this.#runOnce(sessionId, { ...turn, clientTurnId });
+      const isInterrupted = result.error?.code === "GATEWAY_RESTARTED" || result.error?.code === "SHUTTING_DOWN";
+      if (!isInterrupted || attempt === ATTEMPTS) return result;
+    }
+  }
+
+  #runOnce(sessionId: string, turn: AgentTurn): Promise<AgentTurnResult> {
+    return this.#options.owners.reach(
+      { tenantId: turn.owner.tenantId, sessionId },
+      turn.signal,
+      (session) => runLocalTurn(this.#options, session, turn),
+      (owner) => this.#remote.run(owner, sessionId, turn),
+    );
+  }
+
+  /** Returns the ID of the session to continue; null if there is none, or if it was archived or deleted. */
+  async #known({ sessionId, owner: { tenantId } }: AgentTurn): Promise<string | null> {
+    if (sessionId === null) return null;
+    const summary = await this.#options.background.summary({ tenantId, sessionId }).catch(nullIfDeleted);
+    return summary === null || summary.isArchived ? null : sessionId;
+  }
+
+  async #create({ owner, newSession, onCreated, correlationId }: AgentTurn): Promise<string> {
+    const { sessions, catalogue, defaultAgent, log } = this.#options;
+    requirePermission(owner, "session:create");
+    const { name, projectId, metadata } = newSession;
+    const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(owner.tenantId, projectId));
+    const agentType = newSession.agentType ?? (await ofProject()) ?? catalogue.defaultType();
+    const message = {
+      type: "create_session",
+      agentType,
+      name,
+      metadata: { ...metadata },
+      ...(projectId === undefined ? {} : { projectId }),
+    } as const;
+    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: owner, session: null, correlationId, log: () => log });
+    const { session } = await sessions.createSession(message, call, undefined, onCreated);
+    return session.id;
+  }
+}

@@ -1,0 +1,66 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { cancelJob } from "../../core/jobs/add-job.ts";
+import type { Call } from "../../core/request/call.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { findAutomation, findRun, requireControl } from "./automation-access.ts";
+import type { AutomationStore } from "./automation-store.ts";
+import { toRun } from "./present-automation.ts";
+import { withdrawQuestions } from "./run-notices.ts";
+import { endRun, RUN_JOB, type RunStore } from "./run-store.ts";
+import type { StepStore } from "./steps/step-store.ts";
+
+export interface AutomationRunsOperationsOptions {
+  readonly storage: Pick<Storage, "transact">;
+  readonly automations: Pick<AutomationStore, "read">;
+  readonly runs: Pick<RunStore, "read">;
+  readonly steps: Pick<StepStore, "list">;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** `/api/v1/automation-runs` */
+export class AutomationRunsOperations implements rest.AutomationRunsOperations<Call> {
+  readonly #options: AutomationRunsOperationsOptions;
+
+  constructor(options: AutomationRunsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async read({ runId }: rest.AutomationRunsReadInput, call: Call) {
+    const { runs, steps } = this.#options;
+    const { tenantId } = call.membership;
+    const run = await findRun(runs, tenantId, runId);
+    return { status: 200, body: toRun(run, await steps.list(tenantId, run.id)) } as const;
+  }
+
+  async cancel({ runId }: rest.AutomationRunsCancelInput, call: Call) {
+    const { storage, automations, runs, steps, now } = this.#options;
+    const { tenantId } = call.membership;
+    const run = await findRun(runs, tenantId, runId);
+    const automation = await findAutomation(automations, tenantId, run.automationId);
+    requireControl(automation, call.membership);
+    if (run.endedAt !== null) throw hasEnded();
+    const time = now();
+    const [end, ...recorded] = endRun(run, { status: "cancelled", cost: null, answer: null }, time, call.origin);
+    const answer = { status: 200, body: toRun({ ...run, status: "cancelled", endedAt: time }) } as const;
+    try {
+      // The job stops the turn.
+      await storage.transact({ kind: "registry", tenantId }, [
+        ...(end === undefined ? [] : [{ ...end, expectChanges: 1 }]),
+        ...recorded,
+        cancelJob({ type: RUN_JOB, dedupeKey: run.id }),
+        ...withdrawQuestions(automation, run.id, await steps.list(tenantId, run.id)),
+        ...call.keepAnswer(answer),
+      ]);
+    } catch (error) {
+      throw error instanceof StorageError && error.failure === "condition" ? hasEnded() : error;
+    }
+    return answer;
+  }
+}
+
+function hasEnded(): GatewayError {
+  return new GatewayError("INVALID_STATE", "The run has ended already.");
+}

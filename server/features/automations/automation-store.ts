@@ -1,0 +1,194 @@
+import type { AutomationState } from "../../../generated/gateway/types.ts";
+import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
+import { type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Definition, StoredAutomation } from "./automation.ts";
+import { nextSlot, type Slot } from "./schedule.ts";
+
+/** Type of the jobs that wait for planned times. Their key is made by `slotKey`. */
+export const FIRE_JOB = "automation.fire";
+
+/** Input of the jobs that wait for planned times. */
+export interface FireInput {
+  readonly automationId: string;
+  readonly slot: Slot;
+}
+
+interface Row {
+  number: number;
+  id: string;
+  name: string;
+  definition: string;
+  state: AutomationState;
+  problem: string | null;
+  anchor: number;
+  next_at: number | null;
+  secrets: string | null;
+  session_id: string | null;
+  created_by: string;
+  created_at: number;
+  updated_at: number;
+  version: number;
+}
+
+const INSERT = `
+  INSERT INTO automations (id, name, definition, state, problem, anchor, has_events, secrets, session_id, created_by, created_at, updated_at)
+  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
+const UPDATE = `
+  UPDATE automations SET name = ?, definition = ?, state = ?, problem = ?, anchor = ?, has_events = ?, secrets = ?, session_id = ?,
+    updated_at = ?, version = version + 1
+  WHERE id = ? AND version = ?`;
+
+/** Fields that a change of an automation replaces. */
+export type AutomationChange = Partial<
+  Pick<StoredAutomation, "name" | "definition" | "state" | "problem" | "anchor" | "secrets" | "sessionId">
+>;
+
+/** Reads the automations of a tenant. */
+export class AutomationStore {
+  readonly #storage: Pick<Storage, "query">;
+
+  constructor(storage: Pick<Storage, "query">) {
+    this.#storage = storage;
+  }
+
+  async read(tenantId: string, id: string): Promise<StoredAutomation | null> {
+    const [automation] = await this.#query(tenantId, "SELECT * FROM automations WHERE id = ?", [id]);
+    return automation ?? null;
+  }
+
+  /** Lists automations, newest first. @param before `number` of the last automation of the previous page */
+  list(tenantId: string, before: number, limit: number): Promise<StoredAutomation[]> {
+    return this.#query(tenantId, "SELECT * FROM automations WHERE number < ? ORDER BY number DESC LIMIT ?", [before, limit]);
+  }
+
+  /** Lists the active automations that entries of the journal can start. */
+  withEvents(tenantId: string): Promise<StoredAutomation[]> {
+    return this.#query(tenantId, "SELECT * FROM automations WHERE has_events = 1 AND state = 'active' ORDER BY number", []);
+  }
+
+  ofUser(tenantId: string, userId: string): Promise<StoredAutomation[]> {
+    return this.#query(tenantId, "SELECT * FROM automations WHERE created_by = ? ORDER BY number", [userId]);
+  }
+
+  /** Lists the active automations whose next planned time no job waits for, because somebody has cancelled it. */
+  stalled(tenantId: string): Promise<StoredAutomation[]> {
+    const sql = `SELECT * FROM automations WHERE state = 'active' AND next_at IS NOT NULL AND NOT EXISTS (
+      SELECT 1 FROM jobs WHERE type = '${FIRE_JOB}' AND dedupe_key = automations.id || '/' || next_at AND ended_at IS NULL)`;
+    return this.#query(tenantId, sql, []);
+  }
+
+  async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredAutomation[]> {
+    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(toAutomation);
+  }
+}
+
+/** Returns the statements that add an automation. The first one fails if the tenant has `most` automations. */
+export function insertAutomation(automation: StoredAutomation, most: number, by: Origin): Statement[] {
+  const { id, name, definition, state, problem, anchor, secrets, sessionId, createdBy, createdAt, updatedAt } = automation;
+  const values = [name, JSON.stringify(definition), state, problem, anchor, hasEvents(definition), secrets, sessionId];
+  const params = [id, ...values, createdBy, createdAt, updatedAt, most];
+  return [
+    { sql: INSERT, params, expectChanges: 1 },
+    journalEntry(by, { ...entryOf(id, "automation.created"), before: null, after: auditedState(automation) }),
+    ...plan(automation, state === "active" ? nextSlot(timetableOf(automation), anchor) : null),
+  ];
+}
+
+/**
+ * Returns the statements that change an automation, and let it wait for the planned time that follows. The first one fails if it has changed since
+ * it was read.
+ */
+export function updateAutomation(
+  automation: StoredAutomation,
+  change: AutomationChange,
+  type: "automation.changed" | "automation.paused" | "automation.resumed",
+  now: number,
+  by: Origin,
+): Statement[] {
+  const changed = { ...automation, ...change };
+  const { id, name, definition, state, problem, anchor, secrets, sessionId } = changed;
+  const values = [name, JSON.stringify(definition), state, problem, anchor, hasEvents(definition), secrets, sessionId, now];
+  const isSame = change.definition === undefined && change.anchor === undefined && change.state === undefined;
+  return [
+    { sql: UPDATE, params: [...values, id, automation.version], expectChanges: 1 },
+    journalEntry(by, { ...entryOf(id, type), before: auditedState(automation), after: auditedState(changed) }),
+    ...(isSame ? [] : [...unplan(automation), ...plan(changed, state === "active" ? nextSlot(timetableOf(changed), now) : null)]),
+  ];
+}
+
+/** Returns the statements that pause an automation for a reason that its creator should know, whatever has changed since it was read. */
+export function pauseAutomation(automation: StoredAutomation, problem: string, now: number, by: Origin): Statement[] {
+  const sql = `UPDATE automations SET state = 'paused', problem = ?, next_at = NULL, updated_at = ?, version = version + 1
+    WHERE id = ? AND state = 'active'`;
+  const change = { before: auditedState(automation), after: auditedState({ ...automation, state: "paused" }) };
+  return [
+    { sql, params: [problem, now, automation.id] },
+    journalEntry(by, { ...entryOf(automation.id, "automation.paused"), ...change }),
+    ...unplan(automation),
+  ];
+}
+
+/** Returns the statements that delete an automation with its runs. The first one fails if it has changed since it was read. */
+export function deleteAutomation(automation: StoredAutomation, by: Origin): Statement[] {
+  const { id, version } = automation;
+  return [
+    { sql: "DELETE FROM automations WHERE id = ? AND version = ?", params: [id, version], expectChanges: 1 },
+    journalEntry(by, { ...entryOf(id, "automation.deleted"), before: auditedState(automation), after: null }),
+    ...unplan(automation),
+  ];
+}
+
+/** Returns the statements that let an automation wait for a planned time, or for none. */
+export function plan({ id, createdBy }: StoredAutomation, slot: Slot | null): Statement[] {
+  const update = { sql: "UPDATE automations SET next_at = ? WHERE id = ?", params: [slot?.time ?? null, id] };
+  if (slot === null) return [update];
+  const input: FireInput = { automationId: id, slot };
+  return [
+    update,
+    ...addJob({ type: FIRE_JOB, input, runAt: slot.time, priority: "high", dedupeKey: slotKey(id, slot.time), userId: createdBy }),
+  ];
+}
+
+/** Returns everything that decides on the planned times of an automation. */
+export function timetableOf({ definition: { triggers }, anchor }: StoredAutomation) {
+  return { triggers, anchor };
+}
+
+function unplan({ id, nextAt }: StoredAutomation): Statement[] {
+  return nextAt === null ? [] : [cancelJob({ type: FIRE_JOB, dedupeKey: slotKey(id, nextAt) })];
+}
+
+function slotKey(automationId: string, time: number): string {
+  return `${automationId}/${time}`;
+}
+
+function hasEvents({ triggers }: Definition): number {
+  return triggers.some(({ type }) => type === "event") ? 1 : 0;
+}
+
+function entryOf<Type extends Extract<EntryDraft["type"], `automation.${string}`>>(id: string, type: Type) {
+  return { type, subject: `automations/${id}`, data: {} } as const;
+}
+
+/** Returns what the audit shows of an automation: everything except its name, prompts and questions, which a person wrote. */
+function auditedState({ definition: { prompt: _prompt, steps, ...definition }, state }: StoredAutomation) {
+  const audited = steps?.map((step) =>
+    Object.fromEntries(Object.entries(step).filter(([name]) => name !== "prompt" && name !== "question")),
+  );
+  return { ...definition, ...(audited === undefined ? {} : { steps: audited }), state };
+}
+
+function toAutomation(row: Row): StoredAutomation {
+  const { number, id, name, state, problem, anchor, secrets, version } = row;
+  return {
+    ...{ number, id, name, state, problem, anchor, secrets, version },
+    definition: JSON.parse(row.definition) as Definition,
+    nextAt: row.next_at,
+    sessionId: row.session_id,
+    createdBy: row.created_by,
+    createdAt: row.created_at,
+    updatedAt: row.updated_at,
+  };
+}

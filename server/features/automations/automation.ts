@@ -1,0 +1,81 @@
+import type {
+  AutomationReport,
+  AutomationSession,
+  AutomationState,
+  AutomationStep,
+  AutomationTrigger,
+  CatchUpPolicy,
+  ErrorCode,
+  OverlapPolicy,
+  RunCause,
+  RunStatus,
+} from "../../../generated/gateway/types.ts";
+
+/** Prompt, triggers, policies and limits of an automation. */
+export interface Definition {
+  readonly agentType?: string;
+  readonly projectId?: string;
+  /** Absent for a workflow. */
+  readonly prompt?: string;
+  /** Steps of a workflow; absent for other automations. */
+  readonly steps?: readonly AutomationStep[];
+  readonly session: AutomationSession;
+  readonly triggers: readonly AutomationTrigger[];
+  readonly overlap: OverlapPolicy;
+  readonly catchUp: CatchUpPolicy;
+  readonly timeoutMinutes: number;
+  readonly report: AutomationReport;
+  /** In credits. */
+  readonly maxCost?: string;
+}
+
+/** A stored automation. Times are in Unix milliseconds. */
+export interface StoredAutomation {
+  /** Position in the order of creation. */
+  readonly number: number;
+  readonly id: string;
+  readonly name: string;
+  readonly definition: Definition;
+  readonly state: AutomationState;
+  /** Reason why the gateway has paused it; null if there is none. */
+  readonly problem: string | null;
+  /** Time from which intervals count. */
+  readonly anchor: number;
+  /** The planned time that a job waits for; null if there is none. */
+  readonly nextAt: number | null;
+  /** Encrypted secrets of the webhook trigger; null without such a trigger. */
+  readonly secrets: string | null;
+  /** Session in which all runs work; null if each has its own, or before the first run. */
+  readonly sessionId: string | null;
+  readonly createdBy: string;
+  readonly createdAt: number;
+  readonly updatedAt: number;
+  readonly version: number;
+}
+
+/** A stored run of an automation. Times are in Unix milliseconds. */
+export interface StoredRun {
+  /** Position in the order of creation. */
+  readonly number: number;
+  readonly id: string;
+  readonly automationId: string;
+  readonly status: RunStatus;
+  readonly cause: RunCause;
+  readonly plannedAt: number;
+  /** The automation's definition when the run was added. Once the run has ended, it has no prompts and questions any more. */
+  readonly definition: Definition;
+  /** Data for the prompt. */
+  readonly input: Readonly<Record<string, unknown>>;
+  /** Number of runs in the chain of causes that has led to this one. */
+  readonly depth: number;
+  readonly sessionId: string | null;
+  readonly turnId: string | null;
+  readonly startedAt: number | null;
+  readonly endedAt: number | null;
+  /** In credits; null if it is not known. */
+  readonly cost: string | null;
+  readonly error: { readonly code: ErrorCode; readonly message: string } | null;
+  /** Beginning of what the agent has answered; null if there is no answer. */
+  readonly answer: string | null;
+  readonly nothingToReport: boolean;
+}

@@ -1,0 +1,295 @@
+import { isDeepStrictEqual } from "node:util";
+import { v7 as uuidv7 } from "uuid";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { Automation, AutomationPatch, AutomationTrigger, OverlapPolicy, PlannedRuns } from "../../../generated/gateway/types.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Call } from "../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { paginate } from "../../core/request/paging.ts";
+import { newToken } from "../../core/security/random-token.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { Definition, StoredAutomation, StoredRun } from "./automation.ts";
+import { findAutomation, requireActing, requireControl, requireOwn } from "./automation-access.ts";
+import {
+  type AutomationChange,
+  type AutomationStore,
+  deleteAutomation,
+  insertAutomation,
+  timetableOf,
+  updateAutomation,
+} from "./automation-store.ts";
+import { type CostLimitChecks, checkCostLimit } from "./check-cost-limit.ts";
+import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
+import { automationEtag, toAutomation, toRun, versionsIn } from "./present-automation.ts";
+import { addRun, cancelRun, expectRuns, mostOpenRuns, type RunStore } from "./run-store.ts";
+import { nextSlots, type Timetable } from "./schedule.ts";
+import { checkTriggers } from "./trigger-check.ts";
+import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
+
+export interface AutomationsOperationsOptions extends DefinitionChecks, CostLimitChecks {
+  readonly storage: Pick<Storage, "transact">;
+  readonly automations: AutomationStore;
+  readonly runs: RunStore;
+  readonly webhooks: SealedWebhooks;
+}
+
+/** `/api/v1/automations` */
+export class AutomationsOperations implements rest.AutomationsOperations<Call> {
+  readonly #options: AutomationsOperationsOptions;
+
+  constructor(options: AutomationsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async list({ limit, cursor }: rest.AutomationsListInput, call: Call) {
+    const { automations, runs } = this.#options;
+    const { tenantId } = call.membership;
+    const found = await automations.list(tenantId, positionOf(cursor), limit + 1);
+    const { items, nextCursor } = paginate(found, limit, ({ number }) => encodeCursor([number]));
+    const latest = await runs.latest(
+      tenantId,
+      items.map(({ id }) => id),
+    );
+    const views = await Promise.all(items.map((automation) => this.#view(automation, latest.get(automation.id) ?? null, call)));
+    return { status: 200, body: { items: views, nextCursor } } as const;
+  }
+
+  async create({ body }: rest.AutomationsCreateInput, call: Call) {
+    const { now } = this.#options;
+    const { tenantId, userId } = call.membership;
+    const { name, webhookSecret, overlap = defaultOverlap(body.triggers), ...settings } = body;
+    const definition = { ...settings, overlap };
+    requireActing(call.membership);
+    await checkDefinition(definition, definition, tenantId, this.#options);
+    await checkCostLimit(definition, null, tenantId, this.#options);
+    const id = uuidv7();
+    const time = now();
+    const automation: StoredAutomation = {
+      ...{ id, name, definition, number: 0, state: "active", problem: null, anchor: time, nextAt: null, sessionId: null, version: 1 },
+      secrets: await this.#secretsOf({ id, definition, secrets: null }, webhookSecret, tenantId),
+      ...{ createdBy: userId, createdAt: time, updatedAt: time },
+    };
+    const answer = this.#created(automation, await this.#webhookUrl(automation, call), time);
+    const statements = insertAutomation(automation, LIMITS.automations, call.origin);
+    await this.#transact(call, [...statements, ...call.keepAnswer(this.#created(automation, null, time), answer)], () => {
+      throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.automations} automations already. Delete one first.`);
+    });
+    return answer;
+  }
+
+  async preview({ body: { triggers, count } }: rest.AutomationsPreviewInput) {
+    const now = this.#options.now();
+    checkTriggers(triggers, now);
+    return { status: 200, body: plannedRuns({ triggers, anchor: now }, now, count) } as const;
+  }
+
+  async read({ automationId }: rest.AutomationsReadInput, call: Call) {
+    const automation = await this.#find(automationId, call);
+    return this.#versioned(automation, call);
+  }
+
+  async update({ automationId, ifMatch, body }: rest.AutomationsUpdateInput, call: Call) {
+    const automation = await this.#find(automationId, call);
+    const { now } = this.#options;
+    const { tenantId } = call.membership;
+    requireOwn(automation, call.membership);
+    requireActing(call.membership);
+    checkIfMatch(versionsIn(ifMatch), etagOf(automation.version), "The automation");
+    const { name = automation.name, webhookSecret, ...given } = body;
+    const definition = merged(automation.definition, { ...without(given), ...given });
+    await checkDefinition(definition, given, tenantId, this.#options);
+    await checkCostLimit(definition, automation.definition, tenantId, this.#options);
+    const { triggers, session, agentType, projectId } = automation.definition;
+    const keepsSession = definition.session === session && definition.agentType === agentType && definition.projectId === projectId;
+    const time = now();
+    const change: AutomationChange = {
+      name,
+      definition,
+      secrets: await this.#secretsOf({ ...automation, definition }, webhookSecret, tenantId),
+      sessionId: keepsSession ? automation.sessionId : null,
+      anchor: isDeepStrictEqual(definition.triggers, triggers) ? automation.anchor : time,
+    };
+    await this.#transact(call, updateAutomation(automation, change, "automation.changed", time, call.origin));
+    return this.#versioned(await this.#find(automationId, call), call);
+  }
+
+  async delete({ automationId, ifMatch }: rest.AutomationsDeleteInput, call: Call) {
+    const automation = await this.#find(automationId, call);
+    requireControl(automation, call.membership);
+    checkIfMatch(versionsIn(ifMatch), etagOf(automation.version), "The automation");
+    const open = await this.#options.runs.open(call.membership.tenantId, { automationId: automation.id });
+    const cancelled = open.flatMap((run) => cancelRun(run, this.#options.now(), call.origin));
+    await this.#transact(call, [...cancelled, ...deleteAutomation(automation, call.origin)]);
+    return { status: 204 } as const;
+  }
+
+  async run({ automationId }: rest.AutomationsRunInput, call: Call) {
+    const { runs, now } = this.#options;
+    const automation = await this.#find(automationId, call);
+    requireOwn(automation, call.membership);
+    requireActing(call.membership);
+    const { tenantId } = call.membership;
+    const id = uuidv7();
+    for (;;) {
+      const open = await runs.open(tenantId, { automationId: automation.id });
+      const isSkipped = open.length >= mostOpenRuns(automation.definition);
+      const time = now();
+      const statements = addRun(automation, { id, cause: "user", plannedAt: time }, time, call.origin);
+      const run: StoredRun = {
+        ...{ number: 0, id, automationId: automation.id, status: isSkipped ? "skipped" : "queued", cause: "user", plannedAt: time },
+        ...{ definition: automation.definition, input: {}, depth: 0, sessionId: null, turnId: null, startedAt: null },
+        ...{ endedAt: isSkipped ? time : null, cost: null, error: null, answer: null, nothingToReport: false },
+      };
+      const answer = { status: 202, body: toRun(run) } as const;
+      // Another run may have begun or ended in the meantime.
+      const asExpected = expectRuns(1, id, run.status);
+      const isDone = await this.#transact(call, [...statements, asExpected, ...call.keepAnswer(answer)], () => false);
+      if (isDone) return answer;
+      await this.#find(automationId, call);
+    }
+  }
+
+  async pause({ automationId }: rest.AutomationsPauseInput, call: Call) {
+    const automation = await this.#find(automationId, call);
+    requireControl(automation, call.membership);
+    return this.#setState(automation, "paused", call);
+  }
+
+  async resume({ automationId }: rest.AutomationsResumeInput, call: Call) {
+    const automation = await this.#find(automationId, call);
+    requireOwn(automation, call.membership);
+    requireActing(call.membership);
+    return this.#setState(automation, "active", call);
+  }
+
+  async rotateUrl({ automationId }: rest.AutomationsRotateUrlInput, call: Call) {
+    const { webhooks, now } = this.#options;
+    const { tenantId } = call.membership;
+    const automation = await this.#find(automationId, call);
+    requireOwn(automation, call.membership);
+    requireActing(call.membership);
+    if (!hasWebhook(automation.definition)) throw new GatewayError("CONFLICT", "The automation has no webhook trigger.");
+    const known = await webhooks.open(tenantId, automation);
+    const secrets = await webhooks.seal(tenantId, automation.id, { ...known, path: newToken() });
+    await this.#transact(call, updateAutomation(automation, { secrets }, "automation.changed", now(), call.origin));
+    return { status: 200, body: (await this.#versioned(await this.#find(automation.id, call), call)).body } as const;
+  }
+
+  async next({ automationId, count }: rest.AutomationsNextInput, call: Call) {
+    const automation = await this.#find(automationId, call);
+    return { status: 200, body: plannedRuns(timetableOf(automation), this.#options.now(), count) } as const;
+  }
+
+  async runs({ automationId, limit, cursor }: rest.AutomationsRunsInput, call: Call) {
+    const { id } = await this.#find(automationId, call);
+    const found = await this.#options.runs.list(call.membership.tenantId, id, positionOf(cursor), limit + 1);
+    const { items, nextCursor } = paginate(found, limit, ({ number }) => encodeCursor([number]));
+    return { status: 200, body: { items: items.map((run) => toRun(run)), nextCursor } } as const;
+  }
+
+  async #setState(automation: StoredAutomation, state: "active" | "paused", call: Call) {
+    if (automation.state !== state) {
+      const type = state === "active" ? "automation.resumed" : "automation.paused";
+      await this.#transact(call, updateAutomation(automation, { state, problem: null }, type, this.#options.now(), call.origin));
+    }
+    // The answer may be stored, so it has no secrets.
+    const { webhookUrl: _secret, ...body } = (await this.#versioned(await this.#find(automation.id, call), call)).body;
+    return { status: 200, body } as const;
+  }
+
+  #find(id: string, { membership: { tenantId } }: Call): Promise<StoredAutomation> {
+    return findAutomation(this.#options.automations, tenantId, id);
+  }
+
+  async #versioned(automation: StoredAutomation, call: Call) {
+    const latest = await this.#options.runs.latest(call.membership.tenantId, [automation.id]);
+    const body = await this.#view(automation, latest.get(automation.id) ?? null, call);
+    return { status: 200, headers: { etag: automationEtag(automation.version, body) }, body } as const;
+  }
+
+  /** Returns the answer with a new automation, as it is once it waits for its first planned time. */
+  #created(automation: StoredAutomation, webhookUrl: string | null, now: number) {
+    const [slot] = nextSlots(timetableOf(automation), now, 1);
+    const body = toAutomation({ ...automation, nextAt: slot?.time ?? null }, null, webhookUrl);
+    return { status: 201, headers: { location: `/api/v1/automations/${automation.id}`, etag: automationEtag(1, body) }, body } as const;
+  }
+
+  async #view(automation: StoredAutomation, lastRun: StoredRun | null, call: Call): Promise<Automation> {
+    return toAutomation(automation, lastRun, await this.#webhookUrl(automation, call));
+  }
+
+  /** Returns null without a webhook trigger, and for callers who may not start the automation. */
+  async #webhookUrl(automation: StoredAutomation, { membership, http }: Call): Promise<string | null> {
+    const { tenantId, userId } = membership;
+    if (automation.createdBy !== userId || !membership.may("automation:write")) return null;
+    const secrets = await this.#options.webhooks.open(tenantId, automation);
+    return secrets === null ? null : http.gatewayUrl + webhookPath(tenantId, automation.id, secrets.path);
+  }
+
+  /** Returns the encrypted secrets of a changed webhook trigger; null without such a trigger. @throws GatewayError INVALID_MESSAGE */
+  async #secretsOf(
+    automation: Pick<StoredAutomation, "id" | "definition" | "secrets">,
+    webhookSecret: string | undefined,
+    tenantId: string,
+  ): Promise<string | null> {
+    const { webhooks } = this.#options;
+    const trigger = automation.definition.triggers.find(({ type }) => type === "webhook");
+    if (trigger?.type !== "webhook") {
+      if (webhookSecret === undefined) return null;
+      throw invalidField("/webhookSecret", "must be omitted without a webhook trigger");
+    }
+    const known = await webhooks.open(tenantId, automation);
+    const signing = webhookSecret ?? known?.signing;
+    if (signing === undefined && trigger.scheme !== "none")
+      throw invalidField("/webhookSecret", `is required for the scheme ${trigger.scheme}`);
+    return webhooks.seal(tenantId, automation.id, { path: known?.path ?? newToken(), ...omitUndefined({ signing }) });
+  }
+
+  /** @param refused called if a condition of the statements is not met. By default, another request has changed the automation. */
+  async #transact<T = never>(call: Call, statements: readonly Statement[], refused: () => T = changedMeanwhile): Promise<T | true> {
+    try {
+      await this.#options.storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, statements);
+      return true;
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      return refused();
+    }
+  }
+}
+
+function changedMeanwhile(): never {
+  throw new GatewayError("VERSION_CONFLICT", "The automation changed in the meantime. Read again and retry.");
+}
+
+function plannedRuns(timetable: Timetable, now: number, count: number): PlannedRuns {
+  return { items: nextSlots(timetable, now, count).map(({ time }) => new Date(time).toISOString()) };
+}
+
+/** Returns `queue` if skipping a run would lose an event or a request. A skipped planned run is made up for by the next one. */
+function defaultOverlap(triggers: readonly AutomationTrigger[]): OverlapPolicy {
+  return triggers.some(({ type }) => type === "event" || type === "webhook") ? "queue" : "skip";
+}
+
+function hasWebhook({ triggers }: Definition): boolean {
+  return triggers.some(({ type }) => type === "webhook");
+}
+
+/** Returns the patch that removes what a new prompt, or new steps, replace. */
+function without({ prompt, steps }: Pick<AutomationPatch, "prompt" | "steps">): { prompt?: null; steps?: null } {
+  return { ...(prompt === undefined ? {} : { steps: null }), ...(steps === undefined ? {} : { prompt: null }) };
+}
+
+/** Applies a patch. Null removes a setting. */
+function merged(definition: Definition, patch: { readonly [Name in keyof Definition]?: Definition[Name] | null | undefined }): Definition {
+  const changed = Object.entries({ ...definition, ...omitUndefined(patch) }).filter(([, value]) => value !== null);
+  return Object.fromEntries(changed) as unknown as Definition;
+}
+
+function positionOf(cursor: string | undefined): number {
+  return cursor === undefined ? Number.MAX_SAFE_INTEGER : decodeCursor<[number]>(cursor, ["number"])[0];
+}

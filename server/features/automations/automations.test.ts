@@ -1,0 +1,98 @@
+import { expect, test } from "vitest";
+import type { Automation } from "../../../generated/gateway/types.ts";
+import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
+
+test("a run is a turn of its owner in a session of its own, and ends with it", async () => {
+  const acme = await AutomatedGateway.start();
+  const { agents } = acme;
+  const { id } = await acme.create({ prompt: "Go at {{time}}" });
+  const { id: runId, plannedAt, status } = await acme.run(id);
+  expect(status).toBe("queued");
+  const turn = await agents.next();
+  expect(turn.input.text).toBe(`Go at ${plannedAt}`);
+  const running = await acme.until("running", runId);
+  turn.complete();
+  const ended = await acme.until("succeeded", runId);
+  expect(ended).toMatchObject({ automationId: id, cause: "user", startedAt: running.startedAt, endedAt: expect.any(String) });
+  const session = await acme.call("GET", `/api/v1/sessions/${ended.sessionId}`);
+  expect(session.body).toMatchObject({ name: "Review", createdBy: "ada", metadata: { automation: { automationId: id, runId } } });
+  expect((await acme.call<Automation>("GET", `${AUTOMATIONS}/${id}`)).body.lastRun).toEqual(ended);
+});
+
+test("runs that overlap are skipped, queued or allowed", async () => {
+  const acme = await AutomatedGateway.start();
+  const { agents } = acme;
+  const skipping = await acme.create();
+  const first = await acme.run(skipping.id);
+  const turn = await agents.next();
+  expect((await acme.run(skipping.id)).status).toBe("skipped");
+  turn.complete();
+  await acme.until("succeeded", first.id);
+  const again = await acme.run(skipping.id);
+  expect(again.status).toBe("queued");
+  (await agents.next()).complete();
+  await acme.until("succeeded", again.id);
+
+  const queueing = await acme.create({ overlap: "queue" });
+  const [one, two] = [await acme.run(queueing.id), await acme.run(queueing.id)];
+  const before = await agents.next();
+  expect((await acme.call("GET", `${RUNS}/${two.id}`)).body).toMatchObject({ status: "queued" });
+  before.complete();
+  await acme.until("succeeded", one.id);
+  (await agents.next()).complete();
+  await acme.until("succeeded", two.id);
+
+  const allowing = await acme.create({ overlap: "allow" });
+  const runs = [await acme.run(allowing.id), await acme.run(allowing.id)];
+  const turns = [await agents.next(), await agents.next()];
+  for (const both of turns) both.complete();
+  for (const { id } of runs.toReversed()) await acme.until("succeeded", id);
+});
+
+test("all runs continue one session if the automation has its own, until it is archived", async () => {
+  const acme = await AutomatedGateway.start();
+  const { agents } = acme;
+  const { id } = await acme.create({ session: "own" });
+  const sessions: unknown[] = [];
+  for (let round = 0; round < 3; round++) {
+    const { id: runId } = await acme.run(id);
+    (await agents.next()).complete();
+    const { sessionId } = await acme.until("succeeded", runId);
+    sessions.push(sessionId);
+    if (round === 1) await acme.call("POST", `/api/v1/sessions/${sessionId}/archive`);
+  }
+  expect(sessions[1]).toBe(sessions[0]);
+  expect(sessions[2]).not.toBe(sessions[0]);
+});
+
+test("cancelling a run stops its turn, and deleting the automation does, too", async () => {
+  const acme = await AutomatedGateway.start();
+  const { agents } = acme;
+  const { id } = await acme.create();
+  const { id: runId } = await acme.run(id);
+  const turn = await agents.next();
+  expect(await acme.call("POST", `${RUNS}/${runId}/cancel`)).toMatchObject({ status: 200, body: { status: "cancelled" } });
+  await turn.cancelled;
+  await acme.until("cancelled", runId);
+  expect(await acme.call("POST", `${RUNS}/${runId}/cancel`)).toMatchObject({ status: 409, body: { code: "INVALID_STATE" } });
+  await acme.run(id);
+  const other = await agents.next();
+  expect((await acme.call("DELETE", `${AUTOMATIONS}/${id}`)).status).toBe(204);
+  await other.cancelled;
+  expect((await acme.call("GET", `${AUTOMATIONS}/${id}`)).status).toBe(404);
+});
+
+test("a turn that a user stops cancels the run, and one that fails fails it", async () => {
+  const acme = await AutomatedGateway.start();
+  const { agents } = acme;
+  const { id } = await acme.create();
+  const stopped = await acme.run(id);
+  await agents.next();
+  const { sessionId } = await acme.until("running", stopped.id);
+  await acme.call("POST", `/api/v1/sessions/${sessionId}/stop`);
+  await acme.until("cancelled", stopped.id);
+  const failing = await acme.run(id);
+  await agents.next();
+  agents.crash();
+  expect((await acme.until("failed", failing.id)).error).toMatchObject({ code: "AGENT_FAILED" });
+});

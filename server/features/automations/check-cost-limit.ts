@@ -1,0 +1,51 @@
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { costsCredits } from "../../billing/credits.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import type { Definition } from "./automation.ts";
+import { agentOf } from "./steps/step-prompt.ts";
+
+/** Knowledge of the gateway that the check of `maxCost` needs. */
+export interface CostLimitChecks {
+  readonly catalogue: Pick<AgentCatalogue, "defaultType" | "pricing">;
+  /** Returns the agent of a project's new sessions; undefined if it has none. */
+  readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
+}
+
+/**
+ * Checks that `maxCost` can hold. A stored limit that cannot may stay as long as its amount does, and no further agent escapes it.
+ *
+ * @param stored null for a new automation
+ * @throws GatewayError INVALID_MESSAGE, CONFIG_UNAVAILABLE
+ */
+export async function checkCostLimit(
+  definition: Definition,
+  stored: Definition | null,
+  tenantId: string,
+  checks: CostLimitChecks,
+): Promise<void> {
+  const unlimited = await unlimitedAgents(definition, tenantId, checks);
+  if (unlimited.length === 0) return;
+  const known = stored !== null && stored.maxCost === definition.maxCost ? await unlimitedAgents(stored, tenantId, checks) : [];
+  const agentType = unlimited.find((one) => !known.includes(one));
+  if (agentType === undefined) return;
+  const summary = `The cost limit cannot hold, because the agent "${agentType}" has no price in credits. Set its \`pricing\` in the agent catalogue, or remove the limit.`;
+  throw invalidField("/maxCost", "requires agents with a price", summary);
+}
+
+/**
+ * Returns the agents whose work the `maxCost` of an automation does not limit; none without a limit. Agents with a price of 0 are free by
+ * intent, and count only if all agents are.
+ */
+export async function unlimitedAgents(
+  definition: Definition,
+  tenantId: string,
+  { catalogue, defaultAgent }: CostLimitChecks,
+): Promise<string[]> {
+  const { maxCost, steps, agentType, projectId } = definition;
+  if (maxCost === undefined) return [];
+  const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(tenantId, projectId));
+  const fallback = agentType ?? (await ofProject()) ?? catalogue.defaultType();
+  const agents = steps?.flatMap((step) => (step.type === "agent" ? [agentOf(step, steps) ?? fallback] : [])) ?? [fallback];
+  const hasCost = agents.some((one) => costsCredits(catalogue.pricing(one)));
+  return hasCost ? agents.filter((one) => catalogue.pricing(one) === undefined) : agents;
+}

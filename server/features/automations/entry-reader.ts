@@ -1,0 +1,110 @@
+import { serializeAutomationRun } from "../../../generated/gateway/serializers.ts";
+import type { AutomationRun, RecordedRun } from "../../../generated/gateway/types.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
+import type { Member } from "../../core/request/membership.ts";
+import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { StoredAutomation } from "./automation.ts";
+import type { AutomationStore } from "./automation-store.ts";
+import { toRun } from "./present-automation.ts";
+import { addRun, type RunStore } from "./run-store.ts";
+
+export interface EntryReaderOptions {
+  readonly storage: Pick<Storage, "query">;
+  readonly automations: Pick<AutomationStore, "withEvents">;
+  readonly runs: Pick<RunStore, "read">;
+  readonly broadcaster: Pick<Broadcaster, "announceToEach">;
+  /** See `RunJobOptions`. */
+  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  /** Converts an entry to the representation that a member sees. */
+  readonly presentEntry: (tenantId: string, entry: StoredEntry, isAuditor: boolean) => unknown;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** Maximum number of runs that cause each other. */
+const LONGEST_CHAIN = 3;
+const FIND_CAUSE = `
+  SELECT max(depth) AS depth FROM automation_runs WHERE id IN (?, ?) OR (session_id = ? AND turn_id = ?)`;
+
+/** Returns the reader of the journal that starts automations at events, and tells clients about their runs. */
+export function entryReader(options: EntryReaderOptions): ReaderDefinition {
+  return {
+    name: "automations",
+    announce: (tenantId, entries) => announceRuns(options, tenantId, entries),
+    async read(tenantId, entries) {
+      const automations = await options.automations.withEvents(tenantId);
+      const statements: Statement[] = [];
+      for (const automation of automations) {
+        const wanted = entries.filter((entry) => isWanted(automation, entry));
+        if (wanted.length === 0) continue;
+        const owner = await options.memberOf(tenantId, automation.createdBy);
+        for (const entry of wanted) if (owner !== null) statements.push(...(await runFor(options, automation, entry, owner)));
+      }
+      return statements;
+    },
+  };
+}
+
+function isWanted({ definition: { triggers }, createdAt }: StoredAutomation, { type, time }: StoredEntry): boolean {
+  return (
+    time >= createdAt && triggers.some((trigger) => trigger.type === "event" && trigger.types.some((prefix) => type.startsWith(prefix)))
+  );
+}
+
+/** Returns the statements that add a run for an entry; none if the owner may not read it, or at the end of a chain. */
+async function runFor(
+  { storage, presentEntry, now }: EntryReaderOptions,
+  automation: StoredAutomation,
+  entry: StoredEntry,
+  owner: Member,
+): Promise<Statement[]> {
+  const isAuditor = owner.may("audit:read");
+  const [kind, subjectId = ""] = entry.subject.split("/");
+  if (!isAuditor && kind !== "sessions") return [];
+  const { runId = "", turnId = "" } = JSON.parse(entry.data) as { runId?: string; turnId?: string };
+  const registry = { kind: "registry", tenantId: owner.tenantId } as const;
+  const params = [runId, entry.correlation_id ?? "", subjectId, turnId];
+  const [cause] = await storage.query<{ depth: number | null }>(registry, FIND_CAUSE, params);
+  const depth = cause?.depth == null ? 0 : cause.depth + 1;
+  if (depth >= LONGEST_CHAIN) return [];
+  const event = presentEntry(owner.tenantId, entry, isAuditor);
+  return addRun(automation, { cause: "event", plannedAt: entry.time, input: { event }, delivery: entry.id, depth }, now());
+}
+
+/** Sends the status of each run that entries are about to the members who may read automations. */
+async function announceRuns({ runs, broadcaster }: EntryReaderOptions, tenantId: string, entries: readonly StoredEntry[]): Promise<void> {
+  const ids = new Set(
+    entries.flatMap(({ type, data }) => (type.startsWith("automation_run.") ? [(JSON.parse(data) as { runId: string }).runId] : [])),
+  );
+  for (const id of ids) {
+    const run = await runs.read(tenantId, id);
+    const event = run === null ? null : eventOf(toRun(run));
+    if (event === null) continue;
+    const frame = textFrame(serializeAutomationRun(event));
+    broadcaster.announceToEach(tenantId, (caller) => (caller.may("automation:read") ? frame : null));
+  }
+}
+
+/** Returns null for a run that will never start. One that waits for a decision is running, for clients that know no other status. */
+function eventOf({
+  id: runId,
+  automationId,
+  status,
+  sessionId,
+  turnId,
+  startedAt,
+  endedAt,
+}: RecordedRun): Omit<AutomationRun, "type"> | null {
+  if (status === "skipped" || status === "missed") return null;
+  return {
+    runId,
+    automationId,
+    status: status === "waiting" ? "running" : status,
+    ...omitUndefined({ sessionId, turnId, startedAt, endedAt }),
+  };
+}

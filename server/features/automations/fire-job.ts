@@ -1,0 +1,32 @@
+import type { JobDefinition } from "../../core/jobs/job.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { type AutomationStore, FIRE_JOB, type FireInput, plan, timetableOf } from "./automation-store.ts";
+import { dueAt } from "./catch-up.ts";
+import { addRun } from "./run-store.ts";
+
+/** Returns the jobs that wait for the planned times of automations. Each adds the runs that are due, and the job for the next time. */
+export function fireJob(automations: Pick<AutomationStore, "read">, now: () => number): JobDefinition<FireInput> {
+  return {
+    type: FIRE_JOB,
+    timeLimit: 30_000,
+    removeWhenDone: true,
+    async run({ automationId, slot }, { tenantId }) {
+      const automation = await automations.read(tenantId, automationId);
+      // The automation was changed in the meantime, and another job waits.
+      if (automation === null || automation.nextAt !== slot.time || automation.state !== "active") return [];
+      const time = now();
+      const { run, missed, next } = dueAt(slot, timetableOf(automation), automation.definition.catchUp, time);
+      const isCurrent: Statement = {
+        sql: "UPDATE automations SET next_at = next_at WHERE id = ? AND version = ? AND next_at = ?",
+        params: [automationId, automation.version, slot.time],
+        expectChanges: 1,
+      };
+      return [
+        isCurrent,
+        ...run.flatMap((due) => addRun(automation, { cause: due.cause, plannedAt: due.time, waits: run.length > 1 }, time)),
+        ...(missed === null ? [] : addRun(automation, { cause: missed.cause, plannedAt: missed.time, isMissed: true }, time)),
+        ...plan(automation, next),
+      ];
+    },
+  };
+}

@@ -1,0 +1,103 @@
+import { LaterError } from "../../core/jobs/job.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { Call } from "../../core/request/call.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { toScaled } from "../../core/util/decimal.ts";
+import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
+import { stopTurn } from "../../sessions/owners/background-sessions.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { TurnsService } from "../../sessions/turns-service.ts";
+import type { AgentTurn, AgentTurnResult } from "./agent-turns.ts";
+import { type TurnEnd, TurnFollower } from "./turn-follower.ts";
+
+export interface LocalTurnOptions {
+  readonly turns: Pick<TurnsService, "runTurn">;
+  readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
+  readonly storage: Pick<Storage, "applyJournal" | "query" | "transact">;
+  readonly log: Logger;
+}
+
+/** A turn in a session that exists. */
+export type LocalTurn = Omit<AgentTurn, "sessionId" | "newSession" | "onCreated">;
+
+/** Number of decimal places of credits. */
+const PLACES = 6;
+
+/** Runs a turn in a session that this gateway owns, and waits for its end. Throws like `AgentTurns.run`. */
+export async function runLocalTurn(options: LocalTurnOptions, session: SessionRuntime, turn: LocalTurn): Promise<AgentTurnResult> {
+  const { broadcaster, storage } = options;
+  const { signal, maxCost } = turn;
+  const sessionId = session.record.id;
+  const overspent = new AbortController();
+  const limit = maxCost === null ? null : toScaled(maxCost, PLACES);
+  let ownTurn = "";
+  const onSpent = (turnId: string, credits: string) => {
+    if (turnId !== ownTurn) return;
+    turn.onSpent?.(credits);
+    if (limit !== null && toScaled(credits, PLACES) > limit) overspent.abort();
+  };
+  const follower = new TurnFollower({ session, broadcaster, storage, onSpent });
+  try {
+    const { turnId, isRepeated } = await begin(options, session, turn, (accepted) => {
+      ownTurn = accepted;
+    });
+    const end = await endOf(session, follower, { turnId, isRepeated }, turn.owner.userId, AbortSignal.any([signal, overspent.signal]));
+    if (end === null) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId });
+    const result = { sessionId, turnId, ...resultOf(end) };
+    if (!overspent.signal.aborted || result.outcome === "completed") return result;
+    const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
+    return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
+  } finally {
+    follower.close();
+  }
+}
+
+/** @param onTurn called with the ID of the turn before it begins */
+async function begin(
+  { turns, storage, log }: LocalTurnOptions,
+  session: SessionRuntime,
+  turn: LocalTurn,
+  onTurn: (turnId: string) => void,
+) {
+  const { owner, prompt, clientTurnId, correlationId, assignment } = turn;
+  const sessionId = session.record.id;
+  const call = Call.forMember<SessionRuntime, Subscriber>({ membership: owner, session, correlationId, log: () => log });
+  const message = { type: "run_turn", sessionId, text: prompt, clientTurnId, whenBusy: "queue" } as const;
+  const { turnId, duplicate = false } = await turns.runTurn(message, call);
+  onTurn(turnId);
+  try {
+    if (assignment !== undefined) {
+      const statement = { sql: assignment.sql, params: [sessionId, turnId, ...assignment.params] };
+      await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [statement]);
+    }
+  } finally {
+    // The turn begins.
+    call.replied();
+  }
+  return { turnId, isRepeated: duplicate };
+}
+
+/** Waits for the end of a turn, and stops it when the signal is aborted. */
+async function endOf(
+  session: SessionRuntime,
+  follower: TurnFollower,
+  { turnId, isRepeated }: { turnId: string; isRepeated: boolean },
+  userId: string,
+  signal: AbortSignal,
+): Promise<TurnEnd | null> {
+  try {
+    return await follower.end(turnId, isRepeated, signal);
+  } catch (error) {
+    if (!signal.aborted || signal.reason instanceof LaterError) throw error;
+  }
+  await stopTurn(session, turnId, userId);
+  return follower.end(turnId, false, new AbortController().signal);
+}
+
+function resultOf(end: TurnEnd): Omit<AgentTurnResult, "sessionId" | "turnId"> {
+  const cost = end.usage?.credits ?? end.usage?.unchargedCredits ?? null;
+  if (end.type === "turn_complete") return { outcome: "completed", text: end.finalText, cost, error: null };
+  if (end.type === "turn_stopped") return { outcome: "stopped", text: end.partialText, cost, error: null };
+  return { outcome: "failed", text: "", cost, error: { code: end.code, message: end.message } };
+}

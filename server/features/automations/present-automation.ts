@@ -1,0 +1,67 @@
+import { createHash } from "node:crypto";
+import type { Automation, RecordedRun } from "../../../generated/gateway/types.ts";
+import { etagOf } from "../../core/request/etag.ts";
+import type { StoredAutomation, StoredRun } from "./automation.ts";
+import { toSteps } from "./steps/present-step.ts";
+import type { StoredStep } from "./steps/stored-step.ts";
+
+/**
+ * Converts an automation to the representation sent to clients.
+ *
+ * @param webhookUrl null if there is none, or if the client must not know it
+ */
+export function toAutomation(automation: StoredAutomation, lastRun: StoredRun | null, webhookUrl: string | null): Automation {
+  const { id, name, definition, state, problem, nextAt, createdBy, createdAt, updatedAt } = automation;
+  const { steps, ...rest } = definition;
+  return {
+    id,
+    name,
+    ...rest,
+    ...(steps === undefined ? {} : { steps: [...steps] }),
+    triggers: [...definition.triggers],
+    state,
+    ...(problem === null ? {} : { problem }),
+    ...(webhookUrl === null ? {} : { webhookUrl }),
+    ...(nextAt === null ? {} : { nextRunAt: instant(nextAt) }),
+    ...(lastRun === null ? {} : { lastRun: toRun(lastRun) }),
+    createdBy,
+    createdAt: instant(createdAt),
+    updatedAt: instant(updatedAt),
+  };
+}
+
+/** Converts a run to the representation sent to clients. @param steps those of a workflow; omitted in lists */
+export function toRun(run: StoredRun, steps?: readonly StoredStep[]): RecordedRun {
+  const { id, automationId, status, cause, plannedAt, sessionId, turnId, startedAt, endedAt, cost, error, answer, definition } = run;
+  return {
+    id,
+    automationId,
+    status,
+    cause,
+    plannedAt: instant(plannedAt),
+    ...(sessionId === null ? {} : { sessionId }),
+    ...(turnId === null ? {} : { turnId }),
+    ...(steps === undefined || definition.steps === undefined ? {} : { steps: toSteps(definition.steps, steps) }),
+    ...(answer === null ? {} : { answer }),
+    ...(run.nothingToReport ? { nothingToReport: true } : {}),
+    ...(startedAt === null ? {} : { startedAt: instant(startedAt) }),
+    ...(endedAt === null ? {} : { endedAt: instant(endedAt) }),
+    ...(cost === null ? {} : { cost }),
+    ...(error === null ? {} : { error }),
+  };
+}
+
+/** Returns the ETag of an automation: its version, and behind a point a hash that also changes with its runs. */
+export function automationEtag(version: number, view: Automation): string {
+  const hash = createHash("sha256").update(JSON.stringify(view)).digest("base64url").slice(0, 12);
+  return `"${version}.${hash}"`;
+}
+
+/** Returns the part of `If-Match` that a change depends on: the versions, without the hashes. */
+export function versionsIn(ifMatch: string | undefined): string | undefined {
+  return ifMatch?.replace(/"(\d+)\.[^"]*"/g, (_, version: string) => etagOf(Number(version)));
+}
+
+function instant(time: number): string {
+  return new Date(time).toISOString();
+}

@@ -1,0 +1,86 @@
+import { randomUUID } from "node:crypto";
+import { LaterError } from "../../core/jobs/job.ts";
+import type { Member } from "../../core/request/membership.ts";
+import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { requireMember } from "../../sessions/owners/background-sessions.ts";
+import type { OwnerCalls, SessionKey } from "../../sessions/owners/owner-calls.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { AgentTurnResult } from "./agent-turns.ts";
+import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
+
+export interface RemoteTurnsOptions extends LocalTurnOptions {
+  readonly owners: Pick<OwnerCalls, "serve">;
+  readonly gateways: Pick<Gateways, "publish" | "subscribe">;
+  /** Returns a member with their current permissions; null if the user is not a member of the tenant. */
+  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+}
+
+/** A turn as it is sent to the owner of its session. */
+interface TurnRequest extends Omit<LocalTurn, "owner" | "onSpent" | "signal"> {
+  readonly userId: string;
+  /** Whether to stop the turn instead of letting it run to its end. */
+  readonly stops: boolean;
+  /** ID under which the credits that the turn has cost so far are published; null if nobody needs them. */
+  readonly spentId: string | null;
+}
+
+/** Topic of the news about those credits. */
+const SPENT = "turn.spent";
+
+/** Lets the owner of a session run a turn and wait for its end. If the call is lost, the turn goes on, and a repeated call waits for it again. */
+export class RemoteTurns {
+  readonly #options: RemoteTurnsOptions;
+  readonly #ask: (owner: Peer, request: SessionKey & TurnRequest, signal: AbortSignal) => Promise<AgentTurnResult>;
+  readonly #spenders = new Map<string, LocalTurn["onSpent"]>();
+
+  constructor(options: RemoteTurnsOptions) {
+    this.#options = options;
+    this.#ask = options.owners.serve<TurnRequest, AgentTurnResult>("session.turn", (...call) => this.#serve(...call));
+    options.gateways.subscribe<{ spentId: string; credits: string }>(SPENT, ({ spentId, credits }) =>
+      this.#spenders.get(spentId)?.(credits),
+    );
+  }
+
+  /** Like `runLocalTurn`. @throws Unreachable, Elsewhere */
+  async run(peer: Peer, sessionId: string, turn: LocalTurn): Promise<AgentTurnResult> {
+    const { owner, prompt, clientTurnId, correlationId, assignment, maxCost, onSpent, signal } = turn;
+    const { tenantId, userId } = owner;
+    const spentId = onSpent === undefined ? null : randomUUID();
+    const request = {
+      tenantId,
+      sessionId,
+      userId,
+      prompt,
+      clientTurnId,
+      correlationId,
+      maxCost,
+      spentId,
+      ...(assignment && { assignment }),
+    };
+    if (spentId !== null) this.#spenders.set(spentId, onSpent);
+    try {
+      if (!signal.aborted) return await this.#ask(peer, { ...request, stops: false }, signal);
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      if (spentId !== null) this.#spenders.delete(spentId);
+    }
+    if (signal.reason instanceof LaterError) throw signal.reason;
+    return this.#ask(peer, { ...request, stops: true }, new AbortController().signal);
+  }
+
+  async #serve(session: SessionRuntime, request: SessionKey & TurnRequest, closed: AbortSignal): Promise<AgentTurnResult> {
+    const { gateways, memberOf } = this.#options;
+    const { stops, spentId } = request;
+    const owner = await requireMember(memberOf, request);
+    const ending = new AbortController();
+    const leave = () => ending.abort(new LaterError(0));
+    if (stops) ending.abort();
+    else if (closed.aborted) leave();
+    else closed.addEventListener("abort", leave, { once: true });
+    const onSpent = (credits: string) => void (spentId !== null && gateways.publish(SPENT, { spentId, credits }));
+    return runLocalTurn(this.#options, session, { ...request, owner, onSpent, signal: ending.signal }).catch((error: unknown) => {
+      throw error instanceof LaterError ? new Unreachable("The caller has left.") : error;
+    });
+  }
+}

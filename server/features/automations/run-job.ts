@@ -1,0 +1,118 @@
+import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
+import { type JobDefinition, LaterError } from "../../core/jobs/job.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Member } from "../../core/request/membership.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { reportedPrompt } from "./answer.ts";
+import type { StoredAutomation, StoredRun } from "./automation.ts";
+import { type AutomationStore, pauseAutomation } from "./automation-store.ts";
+import { giveUpRun, reportRun } from "./run-notices.ts";
+import { endRun, RUN_JOB, type RunEnd, type RunInput, type RunStore, startRun } from "./run-store.ts";
+import { dataOf } from "./steps/step-prompt.ts";
+import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
+import { renderTemplate } from "./template.ts";
+
+export interface RunJobOptions extends WorkflowOptions {
+  readonly automations: Pick<AutomationStore, "read">;
+  readonly runs: Pick<RunStore, "read">;
+  /** Returns a member with their current permissions; null if the user is not a member of the tenant. */
+  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+}
+
+/** Reason for pausing the automations of somebody who has left. */
+export const WITHOUT_OWNER = "The creator of the automation is not a member of the tenant any more.";
+
+const MINUTE_MS = 60_000;
+/** Longest duration of a run with some time for its end, in ms. */
+const TIME_LIMIT_MS = 25 * 60 * MINUTE_MS;
+/** Delay before a run is tried again that could not start, in ms. */
+const TRY_AGAIN_MS = 30_000;
+
+/** Returns the jobs that do the work of runs. */
+export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
+  const { storage, automations, runs, now } = options;
+  return {
+    type: RUN_JOB,
+    timeLimit: TIME_LIMIT_MS,
+    waitsFor: "agents",
+    givenUp: (input, { userId }, outcome) => giveUpRun(input, userId, outcome, now()),
+    async run({ runId }, { tenantId, signal }) {
+      const queued = await runs.read(tenantId, runId);
+      const automation = queued === null ? null : await automations.read(tenantId, queued.automationId);
+      if (queued === null || automation === null || queued.endedAt !== null) return [];
+      const owner = await options.memberOf(tenantId, automation.createdBy);
+      if (owner === null) return withoutOwner(queued, automation, now());
+      if (queued.status === "queued") await storage.transact({ kind: "registry", tenantId }, startRun(queued, now()));
+      const run = { ...queued, startedAt: queued.startedAt ?? now() };
+      const { steps } = run.definition;
+      const end =
+        steps === undefined
+          ? work(options, run, automation, owner, signal)
+          : new WorkflowRun(options, { run, steps, automation, owner, signal }).end();
+      const ended = await end;
+      return [...endRun(run, ended, now()), ...reportRun(automation, run, ended)];
+    },
+  };
+}
+
+/** Runs the turn of a run without steps. @throws LaterError if the run has to be continued later */
+async function work(
+  { agents, now }: RunJobOptions,
+  run: StoredRun & { startedAt: number },
+  automation: StoredAutomation,
+  owner: Member,
+  signal: AbortSignal,
+): Promise<RunEnd> {
+  const { prompt = "", agentType, projectId, session, timeoutMinutes, maxCost, report } = run.definition;
+  const deadline = run.startedAt + timeoutMinutes * MINUTE_MS;
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), Math.max(0, deadline - now()));
+  const tooLong = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` } as const;
+  const text = renderTemplate(prompt, dataOf(run));
+  if (text.trim() === "")
+    return {
+      status: "failed",
+      cost: null,
+      answer: null,
+      error: { code: "INVALID_MESSAGE", message: "The prompt is empty without the data of its placeholders." },
+    };
+  const isOwn = session === "own";
+  try {
+    const result = await agents.run({
+      owner,
+      prompt: reportedPrompt(text, report),
+      clientTurnId: run.id,
+      sessionId: run.sessionId ?? (isOwn ? automation.sessionId : null),
+      newSession: { name: automation.name, agentType, projectId, metadata: { automation: { automationId: automation.id, runId: run.id } } },
+      onCreated: ({ id }) => [
+        { sql: "UPDATE automation_runs SET session_id = ? WHERE id = ?", params: [id, run.id] },
+        ...(isOwn ? [{ sql: "UPDATE automations SET session_id = ? WHERE id = ?", params: [id, automation.id] }] : []),
+      ],
+      assignment: { sql: "UPDATE automation_runs SET session_id = ?, turn_id = ? WHERE id = ?", params: [run.id] },
+      correlationId: run.id,
+      maxCost: maxCost ?? null,
+      signal: AbortSignal.any([signal, timeout.signal]),
+    });
+    const { outcome, text: answer, cost, error } = result;
+    if (outcome === "completed") return { status: "succeeded", cost, answer };
+    if (timeout.signal.aborted) return { status: "failed", cost, answer: null, error: tooLong };
+    return error === null ? { status: "cancelled", cost, answer: null } : { status: "failed", cost, answer: null, error };
+  } catch (error) {
+    if (timeout.signal.aborted) return { status: "failed", cost: null, answer: null, error: tooLong };
+    if (!(error instanceof GatewayError)) throw error;
+    const again = now() + Math.max(TRY_AGAIN_MS, error.data.retryAfterMs ?? 0);
+    if (ERROR_CODES[error.code].retryable && again < deadline) throw new LaterError(again, error.message);
+    return { status: "failed", cost: null, answer: null, error: { code: error.code, message: error.message } };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** Returns the statements that end a run whose automation belongs to nobody, and pause the automation. */
+function withoutOwner(run: StoredRun, automation: StoredAutomation, now: number): Statement[] {
+  return [
+    ...endRun(run, { status: "failed", cost: null, answer: null, error: { code: "FORBIDDEN", message: WITHOUT_OWNER } }, now),
+    ...pauseAutomation(automation, WITHOUT_OWNER, now, BY_GATEWAY),
+  ];
+}

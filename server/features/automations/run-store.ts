@@ -1,0 +1,270 @@
+import { v7 as uuidv7 } from "uuid";
+import type { ErrorCode, RunCause, RunStatus } from "../../../generated/gateway/types.ts";
+import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
+import type { JobType } from "../../core/jobs/job.ts";
+import { BY_GATEWAY, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { hasNothingToReport } from "./answer.ts";
+import type { Definition, StoredAutomation, StoredRun } from "./automation.ts";
+import { endSteps } from "./steps/step-store.ts";
+
+/** Input of the jobs that do the work of runs. */
+export interface RunInput {
+  readonly runId: string;
+  readonly automationId: string;
+}
+
+/** Type of the jobs that do the work of runs. Their key is the ID of the run. */
+export const RUN_JOB: JobType<RunInput> = "automation.run";
+
+/** Maximum number of runs of an automation that have not ended. */
+export const OPEN_RUNS = 100;
+/** Number of runs of an automation that are kept. */
+const KEPT_RUNS = 1000;
+
+/** A run to be added. */
+export interface NewRun {
+  readonly id?: string;
+  readonly cause: RunCause;
+  /** Unix milliseconds. */
+  readonly plannedAt: number;
+  /** Data for the prompt. */
+  readonly input?: Readonly<Record<string, unknown>>;
+  /** Equal for all attempts to add the same run; see the table `automation_runs`. */
+  readonly delivery?: string | null;
+  /** See `StoredRun`. */
+  readonly depth?: number;
+  /** Whether the run waits for earlier ones even if the automation skips runs that overlap. */
+  readonly waits?: boolean;
+  readonly isMissed?: boolean;
+}
+
+/** Outcome of a run. */
+export type RunEnd = {
+  /** In credits; null if it is not known. */
+  readonly cost: string | null;
+  /** Answer of the agent; null if there is none. */
+  readonly answer: string | null;
+} & (
+  | { readonly status: "succeeded" | "cancelled" }
+  | { readonly status: "failed"; readonly error: { readonly code: ErrorCode; readonly message: string } }
+);
+
+/** Length up to which the answer of an agent is kept with the run. Its session has all of it. */
+const KEPT_ANSWER = 500;
+
+interface Row {
+  number: number;
+  id: string;
+  automation_id: string;
+  status: RunStatus;
+  cause: RunCause;
+  planned_at: number;
+  definition: string;
+  input: string;
+  depth: number;
+  session_id: string | null;
+  turn_id: string | null;
+  started_at: number | null;
+  ended_at: number | null;
+  cost: string | null;
+  error_code: ErrorCode | null;
+  error_message: string | null;
+  answer: string | null;
+  nothing_to_report: number;
+}
+
+/** A definition without its prompts and questions, which are long, and which nobody needs after the end of a run. */
+const SHORT_DEFINITION = `json_replace(json_remove(definition, '$.prompt'), '$.steps', json((
+  SELECT json_group_array(json_remove(value, '$.prompt', '$.question')) FROM json_each(definition, '$.steps'))))`;
+
+const ADD = `
+  INSERT INTO automation_runs (id, automation_id, status, cause, planned_at, definition, input, delivery, depth, ended_at)
+  SELECT id, automation_id, status, cause, planned_at, CASE status WHEN 'queued' THEN definition ELSE ${SHORT_DEFINITION} END,
+    CASE status WHEN 'queued' THEN input ELSE '{}' END, delivery, depth, CASE status WHEN 'queued' THEN NULL ELSE now END
+  FROM (
+    SELECT ? AS id, automations.id AS automation_id, ? AS cause, ? AS planned_at, ? AS definition, ? AS input, ? AS delivery, ? AS depth, ? AS now,
+      CASE
+        WHEN ? THEN 'missed'
+        WHEN (SELECT count(*) FROM automation_runs WHERE automation_id = automations.id AND ended_at IS NULL) >= ? THEN 'skipped'
+        ELSE 'queued'
+      END AS status
+    FROM automations WHERE automations.id = ?)
+  WHERE TRUE ON CONFLICT DO NOTHING`;
+const PRUNE = `
+  DELETE FROM automation_runs WHERE automation_id = ? AND ended_at IS NOT NULL
+    AND number <= (SELECT number FROM automation_runs WHERE automation_id = ? ORDER BY number DESC LIMIT 1 OFFSET ${KEPT_RUNS})`;
+
+/** Returns the number of open runs at which a new one is skipped. */
+export function mostOpenRuns({ overlap }: Definition, waits = false): number {
+  return overlap === "skip" && !waits ? 1 : OPEN_RUNS;
+}
+
+/**
+ * Returns the statements that add a run with its job. They add none if the same planned time or delivery has one already. A run that overlaps
+ * with another one is skipped if the automation says so.
+ */
+export function addRun(
+  { id: automationId, definition, createdBy }: StoredAutomation,
+  run: NewRun,
+  now: number,
+  by = BY_GATEWAY,
+): Statement[] {
+  const { id = uuidv7(), cause, plannedAt, input = {}, delivery = null, depth = 0, waits = false, isMissed = false } = run;
+  const { overlap } = definition;
+  const texts = [JSON.stringify(definition), JSON.stringify(input)];
+  return [
+    {
+      sql: ADD,
+      params: [id, cause, plannedAt, ...texts, delivery, depth, now, isMissed ? 1 : 0, mostOpenRuns(definition, waits), automationId],
+    },
+    journalEntry(by, { type: "automation_run.created", subject: `automations/${automationId}`, data: { runId: id, cause } }),
+    { sql: PRUNE, params: [automationId, automationId] },
+    ...(isMissed
+      ? []
+      : addJob({
+          type: RUN_JOB,
+          input: { runId: id, automationId },
+          dedupeKey: id,
+          userId: createdBy,
+          ...(overlap === "allow" ? {} : { lane: `automations/${automationId}` }),
+        })),
+  ];
+}
+
+/** Returns a statement that fails its transaction unless the run has the status (`count` 1), or does not have it (0). */
+export function expectRuns(count: 0 | 1, id: string, status: RunStatus): Statement {
+  return { sql: "UPDATE automation_runs SET status = status WHERE id = ? AND status = ?", params: [id, status], expectChanges: count };
+}
+
+/** Returns the statements that record the start of a queued run. */
+export function startRun({ id, automationId }: StoredRun, now: number): Statement[] {
+  return [
+    { sql: "UPDATE automation_runs SET status = 'running', started_at = ? WHERE id = ? AND status = 'queued'", params: [now, id] },
+    journalEntry(BY_GATEWAY, { type: "automation_run.started", subject: `automations/${automationId}`, data: { runId: id } }),
+  ];
+}
+
+/** Returns the statements that let a run wait for the decision of a person. */
+export function suspendRun({ id, automationId }: StoredRun): Statement[] {
+  return [
+    { sql: "UPDATE automation_runs SET status = 'waiting' WHERE id = ? AND status = 'running'", params: [id] },
+    journalEntry(BY_GATEWAY, { type: "automation_run.waiting", subject: `automations/${automationId}`, data: { runId: id } }),
+  ];
+}
+
+/** Returns the statement that lets a run go on once nothing in it waits for a decision. */
+export function resumeRun(id: string): Statement {
+  const sql = `UPDATE automation_runs SET status = 'running' WHERE id = ? AND status = 'waiting'
+    AND NOT EXISTS (SELECT 1 FROM automation_steps WHERE run_id = automation_runs.id AND status = 'waiting')`;
+  return { sql, params: [id] };
+}
+
+/** Returns the statements that record the end of a run and of its steps. The first one changes no row if the run has ended already. */
+export function endRun(
+  { id, automationId }: Pick<StoredRun, "id" | "automationId">,
+  end: RunEnd,
+  now: number,
+  by: Origin = BY_GATEWAY,
+): Statement[] {
+  const { status, cost, answer } = end;
+  const sql = `UPDATE automation_runs SET status = ?, ended_at = ?, cost = ?, error_code = ?, error_message = ?, answer = ?, nothing_to_report = ?,
+    definition = ${SHORT_DEFINITION}, input = '{}' WHERE id = ? AND ended_at IS NULL`;
+  const subject = `automations/${automationId}`;
+  const error = status === "failed" ? end.error : null;
+  const kept = answer === null || answer.trim() === "" ? null : answer.trim().slice(0, KEPT_ANSWER);
+  const isQuiet = answer !== null && hasNothingToReport(answer) ? 1 : 0;
+  const entry =
+    error === null
+      ? ({ type: `automation_run.${status as "succeeded" | "cancelled"}`, subject, data: { runId: id } } as const)
+      : ({ type: "automation_run.failed", subject, data: { runId: id, code: error.code } } as const);
+  return [
+    { sql, params: [status, now, cost, error?.code ?? null, error?.message ?? null, kept, isQuiet, id] },
+    journalEntry(by, entry),
+    endSteps(id, now),
+  ];
+}
+
+/** Returns the statements that cancel a run. Its job stops the turn. */
+export function cancelRun(run: StoredRun, now: number, by: Origin): Statement[] {
+  return [...endRun(run, { status: "cancelled", cost: null, answer: null }, now, by), cancelJob({ type: RUN_JOB, dedupeKey: run.id })];
+}
+
+/** Turns of runs that have ended without success: those of single runs, and those of the steps of workflows. */
+const ENDED_TURNS = `
+  SELECT turn_id AS "turnId" FROM automation_runs WHERE status IN ('cancelled', 'failed') AND turn_id IN (SELECT value FROM json_each(?))
+  UNION ALL
+  SELECT automation_steps.turn_id FROM automation_steps JOIN automation_runs ON automation_runs.id = run_id
+  WHERE automation_runs.status IN ('cancelled', 'failed') AND automation_steps.turn_id IN (SELECT value FROM json_each(?))`;
+
+/** Reads and changes the runs of automations. */
+export class RunStore {
+  readonly #storage: Pick<Storage, "query" | "transact">;
+
+  constructor(storage: Pick<Storage, "query" | "transact">) {
+    this.#storage = storage;
+  }
+
+  async read(tenantId: string, id: string): Promise<StoredRun | null> {
+    const [run] = await this.#query(tenantId, "SELECT * FROM automation_runs WHERE id = ?", [id]);
+    return run ?? null;
+  }
+
+  /** Whether a delivery of a webhook has started a run. */
+  async isDelivered(tenantId: string, automationId: string, delivery: string): Promise<boolean> {
+    const sql = "SELECT * FROM automation_runs WHERE automation_id = ? AND delivery = ?";
+    return (await this.#query(tenantId, sql, [automationId, delivery])).length > 0;
+  }
+
+  /** Lists the runs of an automation, newest first. @param before `number` of the last run of the previous page */
+  list(tenantId: string, automationId: string, before: number, limit: number): Promise<StoredRun[]> {
+    const sql = "SELECT * FROM automation_runs WHERE automation_id = ? AND number < ? ORDER BY number DESC LIMIT ?";
+    return this.#query(tenantId, sql, [automationId, before, limit]);
+  }
+
+  /** Returns the latest run of each automation, by the ID of the automation. */
+  async latest(tenantId: string, automationIds: readonly string[]): Promise<Map<string, StoredRun>> {
+    const sql = `SELECT automation_runs.* FROM json_each(?) JOIN automation_runs
+      ON number = (SELECT max(number) FROM automation_runs WHERE automation_id = json_each.value)`;
+    const runs = await this.#query(tenantId, sql, [JSON.stringify(automationIds)]);
+    return new Map(runs.map((run) => [run.automationId, run]));
+  }
+
+  /** Returns those of some turns whose runs were cancelled or have failed. */
+  async ofEndedRuns(tenantId: string, turnIds: readonly string[]): Promise<Set<string>> {
+    const registry = { kind: "registry", tenantId } as const;
+    const turns = await this.#storage.query<{ turnId: string }>(registry, ENDED_TURNS, [JSON.stringify(turnIds), JSON.stringify(turnIds)]);
+    return new Set(turns.map(({ turnId }) => turnId));
+  }
+
+  /** Lists the runs that have not ended, of one automation or of all automations of a user. */
+  open(tenantId: string, of: { automationId: string } | { userId: string }): Promise<StoredRun[]> {
+    const [condition, value] =
+      "userId" in of
+        ? ["automation_id IN (SELECT id FROM automations WHERE created_by = ?)", of.userId]
+        : ["automation_id = ?", of.automationId];
+    return this.#query(tenantId, `SELECT * FROM automation_runs WHERE ended_at IS NULL AND ${condition} ORDER BY number`, [value]);
+  }
+
+  async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredRun[]> {
+    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(toRun);
+  }
+}
+
+function toRun(row: Row): StoredRun {
+  const { number, id, status, cause, depth, cost, answer, error_code: code, error_message: message } = row;
+  return {
+    ...{ number, id, status, cause, depth, cost, answer },
+    automationId: row.automation_id,
+    plannedAt: row.planned_at,
+    definition: JSON.parse(row.definition) as Definition,
+    input: JSON.parse(row.input) as Record<string, unknown>,
+    sessionId: row.session_id,
+    turnId: row.turn_id,
+    startedAt: row.started_at,
+    endedAt: row.ended_at,
+    error: code === null ? null : { code, message: message ?? "" },
+    nothingToReport: row.nothing_to_report === 1,
+  };
+}

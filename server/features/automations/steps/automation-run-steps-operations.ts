@@ -1,0 +1,72 @@
+import type * as rest from "../../../../generated/gateway/operations.ts";
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { runJobNow } from "../../../core/jobs/add-job.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { journalEntry } from "../../../core/storage/journal-entry.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { findAutomation, findRun } from "../automation-access.ts";
+import type { AutomationStore } from "../automation-store.ts";
+import { toRun } from "../present-automation.ts";
+import { withdrawQuestions } from "../run-notices.ts";
+import { RUN_JOB, type RunStore, resumeRun } from "../run-store.ts";
+import type { Decisions } from "./decisions.ts";
+import { decideStep, type StepStore } from "./step-store.ts";
+
+export interface AutomationRunStepsOperationsOptions {
+  readonly storage: Pick<Storage, "transact">;
+  readonly automations: Pick<AutomationStore, "read">;
+  readonly runs: Pick<RunStore, "read">;
+  readonly steps: Pick<StepStore, "list">;
+  readonly decisions: Decisions;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** `/api/v1/automation-runs/{runId}/steps` */
+export class AutomationRunStepsOperations implements rest.AutomationRunStepsOperations<Call> {
+  readonly #options: AutomationRunStepsOperationsOptions;
+
+  constructor(options: AutomationRunStepsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async decide({ runId, step: name, body: { approved, comment } }: rest.AutomationRunStepsDecideInput, call: Call) {
+    const { storage, automations, runs, steps, decisions, now } = this.#options;
+    const { tenantId, userId } = call.membership;
+    const run = await findRun(runs, tenantId, runId);
+    const automation = await findAutomation(automations, tenantId, run.automationId);
+    const stored = await steps.list(tenantId, run.id);
+    const decided = stored.find((step) => step.name === name);
+    if (decided === undefined) throw new GatewayError("NOT_FOUND", "The run has no such step, or has not reached it yet.");
+    if (decided.status !== "waiting") throw waitsNot();
+    const time = now();
+    const change = { status: approved ? "succeeded" : "rejected", comment, decidedBy: userId, endedAt: time } as const;
+    const after = stored.map((step) => (step === decided ? { ...step, ...change } : step));
+    const status = after.some((step) => step.status === "waiting") ? "waiting" : "running";
+    const answer = { status: 200, body: toRun({ ...run, status }, after) } as const;
+    const entry = {
+      type: "automation_run.decided",
+      subject: `automations/${run.automationId}`,
+      data: { runId: run.id, approved },
+    } as const;
+    try {
+      await storage.transact({ kind: "registry", tenantId }, [
+        { ...decideStep(run.id, decided.place, { approved, comment, userId }, time), expectChanges: 1 },
+        journalEntry(call.origin, entry),
+        resumeRun(run.id),
+        ...withdrawQuestions(automation, run.id, [decided]),
+        runJobNow({ type: RUN_JOB, dedupeKey: run.id }),
+        ...call.keepAnswer(answer),
+      ]);
+    } catch (error) {
+      throw error instanceof StorageError && error.failure === "condition" ? waitsNot() : error;
+    }
+    decisions.announce(run.id);
+    return answer;
+  }
+}
+
+function waitsNot(): GatewayError {
+  return new GatewayError("INVALID_STATE", "The step does not wait for a decision.");
+}

@@ -1,0 +1,133 @@
+import type { AutomationStep, ErrorCode, StepStatus } from "../../../../generated/gateway/types.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { StoredStep } from "./stored-step.ts";
+
+interface Row {
+  place: number;
+  name: string;
+  status: StepStatus;
+  session_id: string | null;
+  turn_id: string | null;
+  answer: string | null;
+  question: string | null;
+  comment: string | null;
+  decided_by: string | null;
+  decide_until: number | null;
+  started_at: number | null;
+  ended_at: number | null;
+  cost: string | null;
+  error_code: ErrorCode | null;
+  error_message: string | null;
+}
+
+/** Outcome of the work of an agent. */
+export interface StepEnd {
+  readonly status: "succeeded" | "failed" | "cancelled";
+  readonly answer: string | null;
+  readonly cost: string | null;
+  readonly error: StoredStep["error"];
+}
+
+/** Reads the steps of runs. */
+export class StepStore {
+  readonly #storage: Pick<Storage, "query">;
+
+  constructor(storage: Pick<Storage, "query">) {
+    this.#storage = storage;
+  }
+
+  /** Lists the steps of a run in their order. Empty for runs without steps, and before the run has started. */
+  async list(tenantId: string, runId: string): Promise<StoredStep[]> {
+    const sql = "SELECT * FROM automation_steps WHERE run_id = ? ORDER BY place";
+    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [runId])).map(toStep);
+  }
+}
+
+/** Returns the statements that add the steps of a run, unless it has them. */
+export function addSteps(runId: string, steps: readonly AutomationStep[]): Statement[] {
+  const sql = "INSERT OR IGNORE INTO automation_steps (run_id, place, name) VALUES (?, ?, ?)";
+  return steps.map(({ name }, place) => ({ sql, params: [runId, place, name] }));
+}
+
+/** Returns the statement that records that an agent begins to work. */
+export function startStep(runId: string, place: number, now: number): Statement {
+  const sql = "UPDATE automation_steps SET status = 'running', started_at = ? WHERE run_id = ? AND place = ? AND status = 'pending'";
+  return { sql, params: [now, runId, place] };
+}
+
+/** Returns the statement that records the session of an agent. */
+export function assignSession(runId: string, place: number, sessionId: string): Statement {
+  const sql = "UPDATE automation_steps SET session_id = ?, turn_id = NULL WHERE run_id = ? AND place = ?";
+  return { sql, params: [sessionId, runId, place] };
+}
+
+/** Returns the `assignment` of the turn of an agent. */
+export function assignTurn(runId: string, place: number): Statement {
+  return { sql: "UPDATE automation_steps SET session_id = ?, turn_id = ? WHERE run_id = ? AND place = ?", params: [runId, place] };
+}
+
+/** Returns the statement that records what an agent has done. */
+export function endStep(runId: string, place: number, { status, answer, cost, error }: StepEnd, now: number): Statement {
+  const sql = `UPDATE automation_steps SET status = ?, answer = ?, cost = ?, error_code = ?, error_message = ?, ended_at = ?
+    WHERE run_id = ? AND place = ? AND status = 'running'`;
+  return { sql, params: [status, answer, cost, error?.code ?? null, error?.message ?? null, now, runId, place] };
+}
+
+/** Returns the statement that lets a step wait for a decision. */
+export function askStep(runId: string, place: number, question: string, until: number, now: number): Statement {
+  const sql = `UPDATE automation_steps SET status = 'waiting', question = ?, decide_until = ?, started_at = ?
+    WHERE run_id = ? AND place = ? AND status = 'pending'`;
+  return { sql, params: [question, until, now, runId, place] };
+}
+
+/** Decision about a step. Nobody has made it if the time is over. */
+export interface Decision {
+  readonly approved: boolean;
+  readonly comment: string | null;
+  readonly userId: string | null;
+}
+
+const DECIDE = `UPDATE automation_steps SET status = ?, comment = ?, decided_by = ?, ended_at = ?
+  WHERE run_id = ? AND place = ? AND status = 'waiting'`;
+
+/** Returns the statement that records a decision. It changes no row if the step does not wait for one. */
+export function decideStep(runId: string, place: number, { approved, comment, userId }: Decision, now: number): Statement {
+  return { sql: DECIDE, params: [approved ? "succeeded" : "rejected", comment, userId, now, runId, place] };
+}
+
+/** Returns the ID of the run whose decision a statement records; null for any other statement. */
+export function decidedRun({ sql, params }: Statement): string | null {
+  return sql === DECIDE ? String(params.at(-2)) : null;
+}
+
+/** Returns the statement that skips a step. */
+export function skipStep(runId: string, place: number): Statement {
+  return {
+    sql: "UPDATE automation_steps SET status = 'skipped' WHERE run_id = ? AND place = ? AND status = 'pending'",
+    params: [runId, place],
+  };
+}
+
+/** Returns the statement that ends the steps of a run that has ended. What the agents have answered stays in their sessions. */
+export function endSteps(runId: string, now: number): Statement {
+  const sql = `UPDATE automation_steps SET answer = NULL,
+      status = CASE status WHEN 'pending' THEN 'skipped' WHEN 'running' THEN 'cancelled' WHEN 'waiting' THEN 'cancelled' ELSE status END,
+      ended_at = CASE WHEN status IN ('running', 'waiting') THEN ? ELSE ended_at END
+    WHERE run_id = ?`;
+  return { sql, params: [now, runId] };
+}
+
+function toStep(row: Row): StoredStep {
+  const { place, name, status, answer, question, comment, cost, error_code: code, error_message: message } = row;
+  return {
+    ...{ place, name, status, answer, question, comment, cost },
+    sessionId: row.session_id,
+    turnId: row.turn_id,
+    decidedBy: row.decided_by,
+    decideUntil: row.decide_until,
+    startedAt: row.started_at,
+    endedAt: row.ended_at,
+    error: code === null ? null : { code, message: message ?? "" },
+  };
+}

@@ -1,0 +1,45 @@
+import type { AutomationStep, ErrorCode, StepStatus } from "../../../../generated/gateway/types.ts";
+
+/** A stored step of a run. Times are in Unix milliseconds. */
+export interface StoredStep {
+  /** Position in the workflow. */
+  readonly place: number;
+  readonly name: string;
+  readonly status: StepStatus;
+  readonly sessionId: string | null;
+  readonly turnId: string | null;
+  /** Answer of the agent, until the run has ended. */
+  readonly answer: string | null;
+  /** Question to the person who decides, as it was asked. */
+  readonly question: string | null;
+  readonly comment: string | null;
+  readonly decidedBy: string | null;
+  readonly decideUntil: number | null;
+  readonly startedAt: number | null;
+  readonly endedAt: number | null;
+  /** In credits; null if it is not known. */
+  readonly cost: string | null;
+  readonly error: { readonly code: ErrorCode; readonly message: string } | null;
+}
+
+/** Returns the names of the steps that have to succeed before another one starts. Pure. */
+export function stepsBefore(steps: readonly AutomationStep[], place: number): readonly string[] {
+  const earlier = steps[place - 1];
+  return steps[place]?.after ?? (earlier === undefined ? [] : [earlier.name]);
+}
+
+/** Returns the time in which at least one agent has worked, in ms. Pure. @param now Unix milliseconds */
+export function workedMs(steps: readonly Pick<StoredStep, "decideUntil" | "startedAt" | "endedAt">[], now: number): number {
+  const periods = steps
+    .flatMap(({ decideUntil, startedAt, endedAt }) =>
+      decideUntil !== null || startedAt === null ? [] : [[startedAt, endedAt ?? now] as const],
+    )
+    .sort(([left], [right]) => left - right);
+  let worked = 0;
+  let until = Number.NEGATIVE_INFINITY;
+  for (const [from, to] of periods) {
+    worked += Math.max(0, to - Math.max(from, until));
+    until = Math.max(until, to);
+  }
+  return worked;
+}

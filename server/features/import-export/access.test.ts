@@ -1,0 +1,92 @@
+import { randomUUID } from "node:crypto";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { DurableEvent, Import } from "../../../generated/gateway/types.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { archiveOf, lines, tenantOf } from "./testing/archives.ts";
+import { countsOf, TransferClient } from "./testing/transfer-client.ts";
+
+/** A gateway with the owner `ada` and the member `cy`. */
+async function started(now = Date.now) {
+  const gateway = await startTestGateway({ withTokens: true, now });
+  const owner = await gateway.connect("acme~ada");
+  await gateway.connect("acme~cy");
+  const setRole = (role: string) => owner.request({ type: "manage_members", action: "set_role", userId: "cy", role }, "member_list");
+  await setRole("member");
+  return { gateway, setRole, ada: new TransferClient(gateway), cy: new TransferClient(gateway, "acme~cy") };
+}
+
+test("an import does nothing that its caller may not do, and nothing in the name of others", async () => {
+  const { gateway, setRole, ada, cy } = await started();
+  const archive = await archiveOf({ ...(await tenantOf()), "members.jsonl": lines({ userId: "eve", role: "owner" }) });
+  const imported = await cy.import(archive);
+  expect(countsOf(imported)).toMatchObject({ sessions: "1 done", settings: "1 done, 1 failed", roles: "1 failed" });
+  expect(imported.problems).toEqual([
+    'error settings.jsonl:1 Your role "member" does not include config:manage.',
+    'warning skills.jsonl:1 The skill "notes" stays disabled: enabling it requires skill:manage.',
+    'error roles.jsonl:1 Your role "member" does not include member:write.',
+    expect.stringMatching(/^warning automations.jsonl:1 The automation "Daily" is paused. Another user has written it/),
+  ]);
+  for (const path of ["sessions", "projects", "files", "skills"]) expect(await ada.items(path), path).toMatchObject([{ createdBy: "cy" }]);
+  expect(await ada.items("automations")).toMatchObject([{ createdBy: "cy", state: "paused" }]);
+  expect(await ada.items("skills")).toMatchObject([{ enabled: false }]);
+  expect((await ada.items<DurableEvent>(`sessions/${imported.report?.sessionIds[0]}/events`))[0]).toMatchObject({ userId: "cy" });
+  expect(imported.report?.suggestedInvitations).toEqual([{ userId: "eve", role: "owner" }]);
+  expect(await ada.items("invitations")).toEqual([]);
+
+  await setRole("admin");
+  expect((await cy.import(archive)).problems).toEqual(['error roles.jsonl:1 Your role "admin" does not include tenant:admin.']);
+
+  const permissions = ["session:read", "session:create", "session:write", "file:read", "file:write", "member:write", "tenant:admin"];
+  const { key } = await ada.call<{ key: string }>("POST", "api-keys", { name: "CI", permissions });
+  const { problems } = await new TransferClient(gateway, key).import(archive);
+  expect(problems).toContain("error projects.jsonl:1 Your API key does not include project:write.");
+  expect(problems).toContainEqual(expect.stringMatching(/^error roles.jsonl:1 Roles require a recent sign-in, and no API key/));
+  expect(await ada.refusal("GET", "roles/boss")).toBe("NOT_FOUND");
+});
+
+test("only those who may read everything export a tenant, and only they see the export and its archive", async () => {
+  const { gateway, ada, cy } = await started();
+  expect(await cy.refusal("POST", "exports", { what: "tenant" })).toBe("FORBIDDEN");
+  expect(await cy.refusal("POST", "exports", { what: "session", sessionId: randomUUID() })).toBe("SESSION_NOT_FOUND");
+  const { id, file } = await ada.export();
+  for (const other of [cy, new TransferClient(gateway, "other~ada")]) {
+    expect(await other.items("exports")).toEqual([]);
+    for (const path of [`exports/${id}`, `exports/${id}/problems`]) expect(await other.refusal("GET", path)).toBe("NOT_FOUND");
+    expect(await other.refusal("GET", `files/${file?.id}/content`)).toBe("FILE_NOT_FOUND");
+    expect(await other.refusal("POST", "imports", { fileId: file?.id })).toBe("FILE_NOT_FOUND");
+  }
+  expect(await ada.refusal("GET", `imports/${id}`)).toBe("NOT_FOUND");
+  expect(await ada.refusal("POST", "imports", { fileId: file?.id, agentType: "nobody" })).toBe("AGENT_NOT_FOUND");
+});
+
+test("an API key gets no archive of its user that contains more than the key may read", async () => {
+  const { gateway, ada } = await started();
+  const [tenant, sessions] = [await ada.export(), await ada.export({ what: "sessions" })];
+  const permissions = ["session:read", "session:create", "file:read"];
+  const { key } = await ada.call<{ key: string }>("POST", "api-keys", { name: "CI", permissions });
+  const program = new TransferClient(gateway, key);
+  expect(await program.download(sessions.file?.id ?? "")).toEqual(sessions.archive);
+  expect(await program.items("files")).toMatchObject([{ id: sessions.file?.id }]);
+  const fileId = tenant.file?.id;
+  expect(await program.refusal("GET", `files/${fileId}/content`)).toBe("FILE_NOT_FOUND");
+  expect(await program.refusal("POST", `files/${fileId}/sign`, {})).toBe("FILE_NOT_FOUND");
+  expect(await program.refusal("POST", "imports", { fileId })).toBe("FILE_NOT_FOUND");
+});
+
+test("a member has a limited number of open jobs, which can be cancelled, and which use the role at the time of their run", async () => {
+  // Jobs are added for the real time, so they wait until this clock is set right.
+  let behind = 3_600_000;
+  const { setRole, ada, cy } = await started(() => Date.now() - behind);
+  const fileId = await cy.upload("[]");
+  const ids: string[] = [];
+  for (let count = 0; count < LIMITS.openTransfers; count++) ids.push((await cy.call("POST", "imports", { fileId })).id);
+  expect(await cy.refusal("POST", "exports", { what: "sessions" })).toBe("CONFLICT");
+  for (const id of ids) await cy.call("POST", `jobs/${id}/cancel`);
+  expect(await cy.call("GET", `imports/${ids[0]}`)).toMatchObject({ state: "cancelled" });
+  await setRole("viewer");
+  behind = 0;
+  await ada.call("POST", `jobs/${ids[0]}/retry`);
+  const ended = await cy.ended<Import>(`imports/${ids[0]}`);
+  expect(ended).toMatchObject({ state: "failed", error: 'Your role "viewer" does not include session:create.' });
+});

@@ -1,0 +1,115 @@
+import { existsSync } from "node:fs";
+import type { ArchiveManifest } from "../../../../generated/gateway/types.ts";
+import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { giveWay } from "../../../core/util/thread-priority.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { TransferError } from "../transfer-error.ts";
+import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
+import { linePieces, readFilePieces } from "./file-pieces.ts";
+import { hasMoreValues } from "./json-values.ts";
+import { exportSession } from "./session-export.ts";
+import type { ThreadContext } from "./thread-context.ts";
+import { type ZipPart, ZipWriter } from "./zip-writer.ts";
+
+/** Writes the archive of an export. All methods throw TransferError if it exceeds a limit. */
+export class ArchiveExport {
+  readonly giveWay = giveWay;
+  readonly #context: ThreadContext;
+  readonly #zip: ZipWriter;
+
+  constructor(path: string, context: ThreadContext) {
+    this.#context = context;
+    this.#zip = new ZipWriter(path, context.limits);
+  }
+
+  /** Adds sessions. Leaves out one whose database is damaged, or that is deleted meanwhile. Returns the IDs of the others. */
+  async addSessions(records: readonly SessionRecord[]): Promise<string[]> {
+    const { tally } = this.#context;
+    const added: string[] = [];
+    for (const record of records) {
+      const { mark } = this.#zip;
+      try {
+        await exportSession(record, { ...this.#context, add: (...entry) => this.#add(...entry) });
+        tally.count("sessions", "done");
+        added.push(record.id);
+      } catch (error) {
+        const { code } = error as NodeJS.ErrnoException;
+        const isMissing = code === "ENOENT" || code === "SQLITE_CANTOPEN";
+        if (!isMissing && toStorageError(error).failure !== "corrupt") throw error;
+        this.#zip.rollBack(mark);
+        const message = isMissing ? "The session was deleted during the export." : "The database of the session is damaged.";
+        tally.fail("sessions", { entry: sessionEntries(record.id).folder }, message);
+      }
+    }
+    return added;
+  }
+
+  takePart(): ZipPart {
+    return this.#zip.takePart();
+  }
+
+  addPart(part: ZipPart): void {
+    this.#zip.addPart(part);
+  }
+
+  /** Adds a list, unless it is empty. */
+  addList(name: ListName, items: readonly unknown[]): void {
+    const { archiveItems, archiveJsonBytes, archiveJsonValues } = this.#context.limits;
+    const lines = items.map((item) => JSON.stringify(item));
+    if (!this.#fitsList(lines)) {
+      throw new TransferError(
+        `The list of ${name} exceeds the maximum of ${archiveItems} items, ${archiveJsonBytes} bytes or ${archiveJsonValues} values. Delete some.`,
+      );
+    }
+    if (items.length > 0) this.#add(listEntry(name), linePieces(lines));
+  }
+
+  /** Adds the events of a room, unless there are none. Leaves out the oldest ones if they exceed the limits of a list. */
+  addRoomEvents(roomId: string, lines: readonly string[]): void {
+    const entry = roomEventsEntry(roomId);
+    let kept = lines;
+    while (!this.#fitsList(kept)) kept = kept.slice(Math.ceil(kept.length / 10));
+    const omitted = lines.length - kept.length;
+    if (omitted > 0) this.#context.tally.warn({ entry }, `The history is too large. Its oldest ${omitted} events are not exported.`);
+    if (kept.length > 0) this.#add(entry, linePieces(kept));
+  }
+
+  /** Adds a file. Returns false if it is missing. */
+  addFile(name: string, path: string): boolean {
+    if (!existsSync(path)) return false;
+    this.#add(name, readFilePieces(path));
+    return true;
+  }
+
+  /** Adds the manifest, and completes the archive. */
+  finish(): { bytes: number; contentHash: string } {
+    const { entries, mark } = this.#zip;
+    const head: Omit<ArchiveManifest, "entries"> = { format: "diminuendo", version: ARCHIVE_VERSION };
+    // One line for each entry, so that manifests can be compared with `diff`.
+    const lines = entries.map((entry, index) => JSON.stringify(entry) + (index + 1 < entries.length ? "," : ""));
+    this.#add(MANIFEST, linePieces([`${JSON.stringify(head).slice(0, -1)},"entries":[`, ...lines, "]}"]));
+    this.#zip.finish();
+    return { bytes: mark.bytes, contentHash: contentHashOf(entries) };
+  }
+
+  close(): void {
+    this.#zip.close();
+  }
+
+  #fitsList(lines: readonly string[]): boolean {
+    const { archiveItems, archiveJsonBytes, archiveJsonValues } = this.#context.limits;
+    const bytes = lines.reduce((sum, line) => sum + Buffer.byteLength(line) + 1, 0);
+    return lines.length <= archiveItems && bytes <= archiveJsonBytes && !hasMoreValues(lines, archiveJsonValues);
+  }
+
+  #add(name: string, pieces: Iterable<Buffer>, isExecutable = false): void {
+    const { checkAborted } = this.#context;
+    function* checked() {
+      for (const piece of pieces) {
+        checkAborted();
+        yield piece;
+      }
+    }
+    this.#zip.add(name, checked(), isExecutable);
+  }
+}

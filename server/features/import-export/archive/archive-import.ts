@@ -1,0 +1,224 @@
+import { closeSync, openSync, readSync, statSync } from "node:fs";
+import * as validators from "../../../../generated/gateway/archive-validators.js";
+import type { ImportFormat } from "../../../../generated/gateway/types.ts";
+import type { Validator } from "../../../../generated/runtime/validation.ts";
+import { type Folders, Layout } from "../../../core/storage/layout.ts";
+import { giveWay } from "../../../core/util/thread-priority.ts";
+import type { Location } from "../tally.ts";
+import { TransferError } from "../transfer-error.ts";
+import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-format.ts";
+import { checkedJson } from "./checked-json.ts";
+import { ConversationImport, type JsonFile } from "./conversations/conversation-import.ts";
+import { hasRoom } from "./disk-room.ts";
+import { eachLine, readFilePieces } from "./file-pieces.ts";
+import { hasMoreValues } from "./json-values.ts";
+import { ListedEntries } from "./listed-entries.ts";
+import { roomEventReader } from "./room-events.ts";
+import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
+import { archivedSessions } from "./session-import.ts";
+import type { ImportContext, ImportRules, ReadSession, SessionSource } from "./session-source.ts";
+import type { ThreadContext } from "./thread-context.ts";
+import { ZipReader } from "./zip-reader.ts";
+
+/** The file of an import, and how it is imported. */
+export interface ImportRequest extends ImportRules, Pick<SessionIdsOptions, "copyKey" | "added"> {
+  readonly path: string;
+  /** Name under which the file was uploaded. */
+  readonly name: string;
+  /** Folders in which sessions wait until they are added. */
+  readonly folders: Folders;
+}
+
+/** Sessions that were read since the last call. */
+export interface SessionBatch {
+  readonly sessions: ReadSession[];
+  /** Share of the sessions that is read. */
+  readonly fraction: number;
+  readonly isLast: boolean;
+}
+
+const VALIDATORS: Readonly<Record<ListName, Validator>> = {
+  projects: validators.Project,
+  files: validators.ArchivedFile,
+  skills: validators.ArchivedSkill,
+  automations: validators.ArchivedAutomation,
+  settings: validators.ArchivedSetting,
+  roles: validators.ArchivedRole,
+  rooms: validators.ArchivedRoom,
+  members: validators.ArchivedMember,
+  credentials: validators.ArchivedCredential,
+};
+
+/** Files with conversations, also in a folder. ChatGPT numbers those of large exports. */
+const CONVERSATIONS = /^(?!__MACOSX\/)(.*\/)?conversations(-\d+)?\.jsonl?$/i;
+/** Limits of a batch: each is one transaction of the registry. */
+const [BATCH_SESSIONS, BATCH_MS] = [100, 200];
+
+/** Reads the file of an import: the archive of a gateway, or conversations of another product. */
+export class ArchiveImport {
+  readonly giveWay = giveWay;
+  readonly #request: ImportRequest;
+  readonly #context: ImportContext;
+  #zip: ZipReader | null = null;
+  #entries: ListedEntries | null = null;
+  #conversations: ConversationImport | null = null;
+  #source: SessionSource | null = null;
+  #bytes = 0;
+  #sessions = 0;
+
+  constructor(request: ImportRequest, context: ThreadContext) {
+    this.#request = request;
+    this.#context = { ...request, ...context, staging: new Layout(request.folders), ids: new SessionIds({ ...request, ...context }) };
+  }
+
+  /** Recognizes the file. Returns the number of sessions that threads can share. @throws TransferError if it cannot be imported at all */
+  async open(): Promise<number> {
+    const { path, name } = this.#request;
+    if (isZip(path)) await this.#openZip();
+    else this.#openConversations([{ name, size: statSync(path).size, read: () => readFilePieces(path) }]);
+    if (!hasRoom(this.#context.staging.files, this.#bytes)) {
+      throw new TransferError(`The gateway has no room for the ${this.#bytes} bytes of the file. Ask its operator for more disk space.`);
+    }
+    return this.#sessions;
+  }
+
+  /** Builds further sessions. @throws TransferError if the file turns out to contain no conversations */
+  async nextSessions(): Promise<SessionBatch> {
+    const sessions: ReadSession[] = [];
+    const deadline = performance.now() + BATCH_MS;
+    for (;;) {
+      this.#context.checkAborted();
+      const next = await this.#source?.next();
+      if (next === undefined || next.done) return { sessions, fraction: 1, isLast: true };
+      const { session, fraction } = next.value;
+      if (session !== null) sessions.push(session);
+      if (sessions.length >= BATCH_SESSIONS || performance.now() > deadline) return { sessions, fraction, isLast: false };
+    }
+  }
+
+  /** Returns the valid items of a list, and reports the others. */
+  list(name: ListName): Promise<{ item: unknown; position: number }[]> {
+    return this.#items(
+      listEntry(name),
+      (text) => checkedJson(text, VALIDATORS[name]),
+      (...problem) => this.#context.tally.fail(name, ...problem),
+    );
+  }
+
+  /** Returns the valid events of a room as its log stores them, and reports the others. */
+  async roomEvents(roomId: string): Promise<string[]> {
+    const read = roomEventReader(roomId, this.#context);
+    const items = await this.#items(roomEventsEntry(roomId), read, (...problem) => this.#context.tally.error(...problem));
+    return items.map(({ item }) => item);
+  }
+
+  /** Reads an entry with one item per line. @param read throws TransferError for a bad line, which is passed to `reject` */
+  async #items<Item>(entry: string, read: (text: string | null) => Item, reject: (at: Location, message: string) => void) {
+    const { tally, limits } = this.#context;
+    const listed = this.#entries?.find(entry);
+    if (this.#entries === null || listed === undefined) return [];
+    this.#entries.skip([entry]);
+    const lines: [text: string | null, position: number][] = [];
+    try {
+      if (listed.size > limits.archiveJsonBytes)
+        throw new TransferError(`The list exceeds the maximum size of ${limits.archiveJsonBytes} bytes.`);
+      await eachLine(this.#entries.read(entry), limits.archiveJsonBytes, (...line) => {
+        if (lines.push(line) > limits.archiveItems)
+          throw new TransferError(`The list exceeds the maximum of ${limits.archiveItems} lines.`);
+      });
+      const texts = lines.map(([text]) => text ?? "");
+      if (hasMoreValues(texts, limits.archiveJsonValues))
+        throw new TransferError(`The list has more than ${limits.archiveJsonValues} values.`);
+    } catch (error) {
+      tally.error({ entry }, messageOf(error));
+      return [];
+    }
+    return lines.flatMap(([text, position]) => {
+      try {
+        return [{ item: read(text), position }];
+      } catch (error) {
+        reject({ entry, position }, messageOf(error));
+        return [];
+      }
+    });
+  }
+
+  /** Writes an entry to a new file. @throws TransferError if it is missing, bad, or larger than `maxBytes` */
+  async extract(name: string, path: string, { hash, maxBytes }: { hash?: string; maxBytes: number }): Promise<void> {
+    try {
+      if ((this.#entries?.find(name)?.size ?? 0) > maxBytes) throw new TransferError(`It exceeds the maximum size of ${maxBytes} bytes.`);
+      await this.#entries?.extract(name, path, hash);
+    } catch (error) {
+      throw new TransferError(`${name} cannot be used. ${messageOf(error)}`);
+    }
+  }
+
+  /**
+   * Reports the entries that nothing has needed, and describes the file.
+   *
+   * @param known entries that items refer to, whether they were read or not
+   */
+  finish(known: readonly string[]): { format: ImportFormat; bytes: number; contentHash?: string } {
+    const entries = this.#entries;
+    if (entries === null) return { format: this.#conversations?.format ?? "", bytes: this.#bytes };
+    entries.skip(known);
+    for (const entry of entries.unused()) {
+      this.#context.tally.error({ entry }, entries.defectOf(entry) ?? "The entry belongs to no item that this gateway can import.");
+    }
+    return { format: "diminuendo", bytes: this.#bytes, contentHash: entries.contentHash };
+  }
+
+  async close(): Promise<void> {
+    await this.#source?.return(undefined);
+    this.#zip?.close();
+    this.#context.ids.close();
+  }
+
+  async #openZip(): Promise<void> {
+    const zip = await ZipReader.open(this.#request.path, this.#context.limits);
+    this.#zip = zip;
+    // An archive that was unpacked and packed again has a folder around everything.
+    const manifest =
+      zip.entries.find(({ name }) => name === MANIFEST) ?? zip.entries.find(({ name }) => name.slice(name.indexOf("/") + 1) === MANIFEST);
+    const isOwn = zip.entries.some(({ name }) => /(^|\/)sessions\/[^/]+\/session\.json$/.test(name));
+    const files = isOwn ? [] : zip.entries.filter(({ name }) => CONVERSATIONS.test(name)).sort((a, b) => (a.name < b.name ? -1 : 1));
+    if (files.length > 0) {
+      this.#openConversations(files.map((file) => ({ name: file.name, size: file.defect ? 0 : file.size, read: () => zip.read(file) })));
+      return;
+    }
+    if (manifest === undefined) {
+      throw new TransferError(
+        `The archive contains neither ${MANIFEST} nor conversations.json. Import an export of Diminuendo, ChatGPT or Claude.`,
+      );
+    }
+    this.#entries = await ListedEntries.open(zip, manifest, this.#context);
+    const entries = this.#entries;
+    this.#bytes = entries.all.reduce((sum, { name, size }) => sum + (entries.defectOf(name) === null ? size : 0), 0);
+    const { count, source } = archivedSessions(entries, this.#context);
+    this.#sessions = count;
+    this.#source = source;
+  }
+
+  #openConversations(files: readonly JsonFile[]): void {
+    this.#bytes = files.reduce((sum, { size }) => sum + size, 0);
+    this.#conversations = new ConversationImport(files, this.#context);
+    this.#source = this.#conversations.sessions();
+  }
+}
+
+function isZip(path: string): boolean {
+  const start = Buffer.alloc(2);
+  const file = openSync(path, "r");
+  try {
+    readSync(file, start);
+  } finally {
+    closeSync(file);
+  }
+  return start.toString("latin1") === "PK";
+}
+
+/** Returns the message of a `TransferError`, and throws other errors again. */
+function messageOf(error: unknown): string {
+  if (error instanceof TransferError) return error.message;
+  throw error;
+}

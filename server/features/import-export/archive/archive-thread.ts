@@ -1,0 +1,83 @@
+import { availableParallelism } from "node:os";
+import type { Folders } from "../../../core/storage/layout.ts";
+import { ThreadClient } from "../../../core/storage/thread-client.ts";
+import type { Findings, Tally } from "../tally.ts";
+import { TransferError } from "../transfer-error.ts";
+import type { ArchiveLimits } from "./archive-format.ts";
+import type { ImportRequest } from "./archive-import.ts";
+
+/** First call to the thread. */
+export interface ThreadStart {
+  readonly work: { readonly exportTo: string } | ImportRequest;
+  readonly limits: ArchiveLimits;
+  /** Its only element is set to 1 when the thread has to stop. */
+  readonly aborted: Int32Array;
+}
+
+/** Result of a call, or the message of its `TransferError`. */
+export interface Outcome {
+  readonly value?: unknown;
+  readonly refusal?: string;
+  readonly findings: Findings;
+}
+
+/** Calls a method of the object in the thread. Rejects with TransferError, or with StorageError for all other errors. */
+export type ThreadCall<Target> = <Name extends keyof Target & string>(
+  name: Name,
+  ...args: Target[Name] extends (...args: infer Args) => unknown ? Args : never
+) => Promise<Target[Name] extends (...args: never) => infer Result ? Awaited<Result> : never>;
+
+export interface ArchiveThreadOptions {
+  /** The folders of the gateway. */
+  readonly root: Folders;
+  readonly limits: ArchiveLimits;
+  /** Receives what the thread finds. */
+  readonly tally: Tally;
+  readonly signal: AbortSignal;
+}
+
+/** Number of sessions from which a second thread is worth its start. */
+const MANY_SESSIONS = 100;
+
+/** Whether an archive with a number of sessions gets a second thread. Both then give way to turns. */
+export function needsHelper(sessions: number): boolean {
+  return sessions >= MANY_SESSIONS && availableParallelism() > 1;
+}
+
+/** Waits until two pieces of work have ended, even if one fails, and returns their results. */
+export async function both<One, Other>(one: Promise<One>, other: Promise<Other>): Promise<[One, Other]> {
+  await Promise.allSettled([one, other]);
+  return [await one, await other];
+}
+
+/** Runs a function with a thread of its own, which does the compressing, hashing and parsing, so that turns are not delayed. */
+export async function withArchiveThread<Target, Result>(
+  work: ThreadStart["work"],
+  { root, limits, tally, signal }: ArchiveThreadOptions,
+  use: (call: ThreadCall<Target>) => Promise<Result>,
+): Promise<Result> {
+  const thread = new ThreadClient<Record<string, { request: unknown; result: Outcome }>>(
+    new URL("./archive.worker.ts", import.meta.url),
+    { root, databases: 0 },
+    () => undefined,
+  );
+  const aborted = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const abort = () => void Atomics.store(aborted, 0, 1);
+  const send = async (name: string, request: unknown) => {
+    signal.throwIfAborted();
+    const { value, refusal, findings } = await thread.call(name, request);
+    tally.add(findings);
+    if (refusal !== undefined) throw new TransferError(refusal);
+    return value;
+  };
+  signal.addEventListener("abort", abort);
+  try {
+    await send("start", { work, limits, aborted } satisfies ThreadStart);
+    return await use(((name, ...args) => send(name, args)) as ThreadCall<Target>);
+  } finally {
+    signal.removeEventListener("abort", abort);
+    // A thread must not be terminated within a call to SQLite, and does not close its files by itself.
+    abort();
+    await thread.call("close", []).finally(() => thread.terminate());
+  }
+}

@@ -1,0 +1,35 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { explain, type Validator } from "../../../../generated/runtime/validation.ts";
+import { truncate } from "../../../core/security/error-message.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { TransferError } from "../transfer-error.ts";
+import { hasMoreValues } from "./json-values.ts";
+
+/** Maximum length of the reason that a validator gives. It may list all types of events. */
+const REASON_LENGTH = 120;
+
+/**
+ * Parses JSON from an archive, and validates it.
+ *
+ * @param text null if it is too long, or not UTF-8
+ * @throws TransferError that names the first defect
+ */
+export function checkedJson<Value>(text: string | null, validate: Validator): Value {
+  if (text === null) throw new TransferError("The text is too long, or not valid UTF-8.");
+  if (hasMoreValues([text], LIMITS.archiveJsonValues))
+    throw new TransferError(`The JSON has more than ${LIMITS.archiveJsonValues} values.`);
+  const value = parsedJson(text);
+  if (value === undefined) throw new TransferError("The text is not valid JSON.");
+  // Values from clients have this limit, and events and records put a few levels around them.
+  if (typeof value === "object" && value !== null && isDeeper(value, 2 * LIMITS.jsonDepth))
+    throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
+  if (validate(value)) return value as Value;
+  const [{ path, message } = { path: "", message: "is not valid" }] = explain(validate.errors);
+  throw new TransferError(`${path === "" ? "The value" : `The field ${path}`} ${truncate(message, REASON_LENGTH)}.`);
+}
+
+function isDeeper(value: object, levels: number): boolean {
+  if (levels === 0) return true;
+  for (const inner of Object.values(value)) if (typeof inner === "object" && inner !== null && isDeeper(inner, levels - 1)) return true;
+  return false;
+}

@@ -1,0 +1,139 @@
+import { createHash } from "node:crypto";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
+import { truncate } from "../../../../core/security/error-message.ts";
+import { inOneLine } from "../../../../core/util/in-one-line.ts";
+import { isRecord } from "../../../../core/util/is-record.ts";
+import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { DEFAULT_NAME } from "../../../../sessions/default-name.ts";
+import { newRecord } from "../../../../sessions/session-record.ts";
+import { titleOf } from "../../../../sessions/session-title.ts";
+import type { Location } from "../../tally.ts";
+import { TransferError } from "../../transfer-error.ts";
+import { hasMoreValues } from "../json-values.ts";
+import { buildLog } from "../session-builder.ts";
+import type { ImportContext, ReadSession, SessionSource } from "../session-source.ts";
+import { chatGptConversation } from "./chatgpt-export.ts";
+import { claudeConversation } from "./claude-export.ts";
+import { type Conversation, listIn } from "./conversation.ts";
+import { conversationEvents } from "./conversation-events.ts";
+import { type JsonElement, jsonElements } from "./json-elements.ts";
+
+/** A file with conversations. */
+export interface JsonFile {
+  readonly name: string;
+  readonly size: number;
+  /** @throws TransferError if the file is bad */
+  read(): AsyncIterable<Buffer> | Iterable<Buffer>;
+}
+
+/** Maximum length of an ID of another product that is kept in the metadata. */
+const ID_LENGTH = 200;
+
+/** Builds sessions from the conversations that ChatGPT and Claude export. */
+export class ConversationImport {
+  /** Product of the first conversation; null until one was read. */
+  format: Conversation["product"] | null = null;
+  readonly #files: readonly JsonFile[];
+  readonly #context: ImportContext;
+  #count = 0;
+  #firstDefect = "";
+
+  constructor(files: readonly JsonFile[], context: ImportContext) {
+    this.#files = files;
+    this.#context = context;
+  }
+
+  /** @throws TransferError if the files contain no conversation */
+  async *sessions(): SessionSource {
+    const { limits, tally, checkAborted } = this.#context;
+    const total = this.#files.reduce((sum, { size }) => sum + size, 1);
+    let bytes = 0;
+    async function* counted(file: JsonFile) {
+      for await (const piece of file.read()) {
+        checkAborted();
+        bytes += piece.length;
+        yield piece;
+      }
+    }
+    for (const file of this.#files) {
+      let position = 0;
+      try {
+        for await (const element of jsonElements(counted(file), limits.archiveJsonBytes)) {
+          for (const value of valuesOf(element)) {
+            if (++this.#count > limits.archiveItems) {
+              throw new TransferError(`The import exceeds the maximum of ${limits.archiveItems} conversations. The others are left out.`);
+            }
+            yield { session: await this.#import(value, { entry: file.name, position: ++position }), fraction: bytes / total };
+          }
+        }
+      } catch (error) {
+        if (!(error instanceof TransferError)) throw error;
+        this.#firstDefect ||= error.message;
+        tally.error({ entry: file.name }, error.message);
+      }
+    }
+    if (this.format !== null) return;
+    throw new TransferError(
+      `The file is no archive of Diminuendo, and has no conversations of ChatGPT or Claude. ${this.#firstDefect}`.trim(),
+    );
+  }
+
+  async #import(value: Parsed, at: Location): Promise<ReadSession | null> {
+    const { tally, ids, staging, tenantId, userId, agentType, now } = this.#context;
+    const conversation = "json" in value ? this.#read(value.json) : null;
+    if (conversation === null) {
+      const defect = "defect" in value ? value.defect : 'The element has neither the field "mapping" nor "chat_messages".';
+      this.#firstDefect ||= defect;
+      tally.fail("sessions", at, defect);
+      return null;
+    }
+    const { product, messages, isArchived: archived } = conversation;
+    this.format ??= product;
+    if (messages.every(({ text }) => text.trim() === "")) {
+      tally.omit("empty conversations");
+      return null;
+    }
+    const key = conversation.id ?? createHash("sha256").update(JSON.stringify(conversation)).digest("hex");
+    const { id, exists } = ids.choose(`${product}/${key}`, null);
+    if (exists) return { originalId: null, id, record: null };
+    const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
+    const { events, isShortened } = conversationEvents(messages, { sessionId: id, userId, start });
+    if (isShortened) tally.warn(at, "A message of the user is too long for an event, and was shortened.");
+    const metadata = { importedFrom: { product, id: conversation.id?.slice(0, ID_LENGTH).toWellFormed() ?? null } };
+    const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId };
+    const record = { ...newRecord(id, session, start), archived, updatedAt: Math.max(start, conversation.updatedAt ?? 0) };
+    const built = await buildLog({ staging, tenantId, record, originalId: id }, (append) => {
+      for (const event of events) append(...event);
+    });
+    ids.take(id);
+    return { originalId: null, id, record: built };
+  }
+
+  /** Returns null if the value is no conversation. */
+  #read(json: unknown): Conversation | null {
+    const omit = (reason: string, count?: number) => this.#context.tally.omit(reason, count);
+    if (!isRecord(json)) return null;
+    if (isRecord(json["mapping"])) return chatGptConversation(json, omit);
+    return Array.isArray(json["chat_messages"]) ? claudeConversation(json, omit) : null;
+  }
+}
+
+type Parsed = { json: unknown } | { defect: string };
+
+/** Parses an element. Some tools put the list of conversations into an object. */
+function valuesOf(element: JsonElement): Parsed[] {
+  if ("defect" in element) return [element];
+  if (hasMoreValues([element.text], LIMITS.archiveJsonValues)) {
+    return [{ defect: `The conversation has more than ${LIMITS.archiveJsonValues} JSON values.` }];
+  }
+  const json = parsedJson(element.text);
+  if (json === undefined) return [{ defect: "The element is not valid JSON." }];
+  const wrapped = isRecord(json) ? listIn(json["conversations"]) : [];
+  return (wrapped.length > 0 ? wrapped : [json]).map((value) => ({ json: value }));
+}
+
+function nameOf({ title, messages }: Conversation): string {
+  const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
+  return given || (titleOf(messages.find(({ side }) => side === "user")?.text ?? "") ?? DEFAULT_NAME);
+}

@@ -1,0 +1,64 @@
+import { isRecord } from "../../../../core/util/is-record.ts";
+import { LAST_TIME } from "../session-source.ts";
+
+/** A conversation of another product. Times are in Unix milliseconds; null if the product gives none. */
+export interface Conversation {
+  readonly product: "chatgpt" | "claude";
+  /** ID at the product; null if it has none. */
+  readonly id: string | null;
+  readonly title: string;
+  readonly createdAt: number | null;
+  readonly updatedAt: number | null;
+  readonly isArchived: boolean;
+  /** The messages that the product shows, oldest first. */
+  readonly messages: readonly Message[];
+}
+
+export interface Message {
+  readonly side: "user" | "agent";
+  readonly text: string;
+  readonly time: number | null;
+}
+
+/** Counts parts of a conversation that are not imported. */
+export type OmitParts = (reason: string, count?: number) => void;
+
+/** Reasons that both products have. */
+export const OMITTED = {
+  branches: "messages of other branches",
+  tools: "tool calls and their output",
+  reasoning: "reasoning",
+  files: "attached files and images",
+} as const;
+
+/** Times before this one, read as milliseconds, are seconds. It lies in 1973 or in 5138. */
+const FIRST_MILLISECONDS = 1e11;
+
+/** Reads a time given in seconds, in milliseconds or in ISO 8601. Without a zone, it is UTC. */
+export function timeOf(value: unknown): number | null {
+  const number = typeof value === "string" && /^\d+(\.\d+)?$/.test(value) ? Number(value) : value;
+  let time = Number.NaN;
+  if (typeof number === "number") time = Math.round(number < FIRST_MILLISECONDS ? number * 1000 : number);
+  else if (typeof value === "string" && /^\d{4}-\d\d-\d\d/.test(value))
+    time = Date.parse(/:\d\d(\.\d+)?$/.test(value) && !/[+-]\d\d:\d\d$/.test(value) ? `${value}Z` : value);
+  return time > 0 && time <= LAST_TIME ? time : null;
+}
+
+/** Returns the nodes from the root of a tree to a leaf. Ends at a cycle. */
+export function branchTo<Node>(leaf: Node, parentOf: (node: Node) => Node | undefined): Node[] {
+  const branch = new Set<Node>();
+  for (let node: Node | undefined = leaf; node !== undefined && !branch.has(node); node = parentOf(node)) branch.add(node);
+  return [...branch].reverse();
+}
+
+export function textIn(value: unknown): string {
+  return typeof value === "string" ? value : "";
+}
+
+export function recordIn(value: unknown): Record<string, unknown> {
+  return isRecord(value) ? value : {};
+}
+
+export function listIn(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}

@@ -1,0 +1,117 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import type { DurableEvent } from "../../../../../generated/gateway/types.ts";
+import { modelValidator } from "../../../../../spec/test/reference-validators.ts";
+import { startTestGateway } from "../../../../test/fixtures/test-gateway.ts";
+import { zipOf } from "../../../skills/testing/skill-uploads.ts";
+import { lines } from "../../testing/archives.ts";
+import { CHATGPT, CLAUDE } from "../../testing/conversations.ts";
+import { countsOf, TransferClient } from "../../testing/transfer-client.ts";
+import { chatGptConversation } from "./chatgpt-export.ts";
+import { claudeConversation } from "./claude-export.ts";
+import { timeOf } from "./conversation.ts";
+import { conversationEvents } from "./conversation-events.ts";
+import { ElementSplitter, type JsonElement } from "./json-elements.ts";
+
+const ignore = () => undefined;
+
+function split(pieces: Iterable<string>, maxBytes = 10_000): JsonElement[] {
+  const splitter = new ElementSplitter(maxBytes);
+  return [...[...pieces].flatMap((piece) => [...splitter.push(piece)]), ...splitter.finish()];
+}
+
+test("the ZIP of ChatGPT becomes sessions with the shown branch, in which a new turn runs", async () => {
+  const gateway = await startTestGateway({ withTokens: true });
+  const ada = new TransferClient(gateway);
+  const archive = await zipOf({
+    "chat.html": "<html>",
+    "conversations-000.json": JSON.stringify([CHATGPT]),
+    "conversations-001.json": JSON.stringify([{ title: "Nothing", mapping: {} }, 7]),
+  });
+  const imported = await ada.import(archive, { agentType: "echo" });
+  expect(countsOf(imported)).toEqual({ sessions: "1 done, 1 failed" });
+  expect(imported.problems).toEqual(['error conversations-001.json:2 The element has neither the field "mapping" nor "chat_messages".']);
+  expect(imported.report?.format).toBe("chatgpt");
+  expect(imported.report?.omitted.map(({ count, reason }) => `${count} ${reason}`)).toEqual([
+    ...["1 messages of other branches", "1 hidden messages", "1 attached files and images", "2 tool calls and their output"],
+    ...["1 reasoning", '1 parts of the unknown type "hologram"', "1 empty conversations"],
+  ]);
+  const [session] = await ada.sessions();
+  const sessionId = session?.id ?? "";
+  expect(session).toMatchObject({ name: "Sourdough", createdAt: "2023-11-14T22:13:20.500Z", updatedAt: "2023-11-14T22:21:40.000Z" });
+  const events = await ada.items<DurableEvent>(`sessions/${sessionId}/events`);
+  expect(events.filter((event) => !modelValidator("DurableEvent")(event))).toEqual([]);
+  expect(events.map(({ ts }) => ts / 1000 - 1_700_000_000)).toEqual([10, 20, 20, 20, 20]);
+  const socket = await gateway.connect("acme~ada");
+  await socket.join(sessionId);
+  expect(await socket.runTurn(sessionId, "Again")).toMatchObject({ type: "turn_complete" });
+  expect(await ada.conversation(sessionId)).toEqual([
+    ...["user: Is this ready?", "agent: Yes.\n\nBake it.", "user: How long? 🍞", "agent: "],
+    ...["user: Again", expect.stringContaining("Again")],
+  ]);
+});
+
+test("the JSON of Claude is read as an array, as lines and in UTF-16, and each conversation is imported once", async () => {
+  const ada = new TransferClient(await startTestGateway({ withTokens: true }));
+  const imported = await ada.import(lines('{"uuid": "cut', CLAUDE, CLAUDE));
+  expect(countsOf(imported)).toEqual({ sessions: "1 done, 1 existing, 1 failed" });
+  expect(imported.problems).toEqual(["error conversations.json:1 The element is not valid JSON."]);
+  const [session] = await ada.sessions();
+  expect(session).toMatchObject({ name: "Name a prime", createdBy: "ada", metadata: { importedFrom: { product: "claude", id: "a-1" } } });
+  expect(await ada.conversation(session?.id ?? "")).toEqual([
+    ...["user: Name a prime", "agent: Seven.\n\nOr eleven.", "user: An even one", "agent: Two."],
+  ]);
+  await expect.poll(() => ada.call("GET", "search?q=eleven")).toMatchObject({ items: [{ subject: `sessions/${session?.id}` }] });
+  const again = await ada.import(Buffer.from(`\ufeff${JSON.stringify([CLAUDE], null, 2).slice(0, -1)}`, "utf16le"));
+  expect([countsOf(again), again.problems]).toEqual([{ sessions: "1 existing, 1 failed" }, [expect.stringContaining("ends too early")]]);
+});
+
+test("the elements of any array are found, however the text is cut into pieces", () => {
+  const isSplit = (values: unknown[], indent: number, size: number) => {
+    const pieces = JSON.stringify(values, null, indent).match(new RegExp(`[^]{1,${size}}`, "gu")) ?? [];
+    const found = split(pieces, 1e6).map((element) => ("text" in element ? JSON.parse(element.text) : element));
+    expect(JSON.stringify(found)).toBe(JSON.stringify(values));
+  };
+  fc.assert(fc.property(fc.array(fc.jsonValue()), fc.nat(2), fc.integer({ min: 1, max: 9 }), isSplit), { seed: 1 });
+});
+
+test("an element above the limit costs only itself", () => {
+  expect(split('["größe", "größer", 1]', 9)).toEqual([{ text: '"größe"' }, { defect: expect.stringContaining("9 bytes") }, { text: "1" }]);
+});
+
+test("a tree without a current node is read along its newest leaf, and a cycle ends", () => {
+  const mapping = { ...CHATGPT.mapping, root: { parent: "system" } };
+  expect(chatGptConversation({ mapping }, ignore).messages.at(-1)?.text).toBe("How long? 🍞");
+  const flat = CLAUDE.chat_messages.map(({ sender, text }) => ({ sender, text }));
+  expect(claudeConversation({ chat_messages: flat }, ignore).messages).toHaveLength(5);
+});
+
+test("fields of any type are no error", () => {
+  const keys = fc.constantFrom("message", "author", "content", "parts", "parent", "metadata", "sender", "text", "type", "uuid");
+  const { value } = fc.letrec((tie) => ({
+    value: fc.oneof({ maxDepth: 4 }, fc.constantFrom(null, 1, "user", "text"), fc.array(tie("value")), fc.dictionary(keys, tie("value"))),
+  }));
+  const isRead = (nodes: unknown[]) => {
+    const { messages } = chatGptConversation({ mapping: { ...nodes } }, ignore);
+    return [...messages, ...claudeConversation({ chat_messages: nodes }, ignore).messages].every(({ text }) => typeof text === "string");
+  };
+  fc.assert(fc.property(fc.array(value), isRead), { seed: 1, numRuns: 50 });
+});
+
+test("times are read in seconds, milliseconds and ISO 8601", () => {
+  const forms = [1_700_000_000, 1_700_000_000_000, "1700000000.0", "2023-11-14T22:13:20", "2023-11-14T23:13:20+01:00"];
+  expect(forms.map(timeOf)).toEqual(forms.map(() => 1_700_000_000_000));
+  expect([null, "soon", -1, 1e300].map(timeOf)).toEqual([null, null, null, null]);
+});
+
+test("long messages fit into events, and the whole answer is in the log", () => {
+  const text = "🙂".repeat(LIMITS.eventBytes / 2);
+  const messages = (["agent", "user", "agent"] as const).map((side) => ({ side, text, time: null }));
+  const { events, isShortened } = conversationEvents(messages, { sessionId: "s", userId: "ada", start: 1 });
+  expect(isShortened).toBe(true);
+  expect(events[0]?.[0]).toMatchObject({ type: "turn_started", startedBy: "agent", text: "" });
+  expect(Math.max(...events.map(([event]) => Buffer.byteLength(JSON.stringify(event))))).toBeLessThanOrEqual(LIMITS.eventBytes);
+  const deltas = events.flatMap(([event]) => (event.type === "text_delta" ? [event.text] : []));
+  expect(deltas.every((delta) => delta.isWellFormed()) && deltas.join("") === text + text).toBe(true);
+});

@@ -1,0 +1,116 @@
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import Database from "better-sqlite3";
+import { logHead, serializeDurable } from "../../../../generated/gateway/serializers.ts";
+import type { ArchivedBaselineFile, ArchivedSession, DurableEvent, SessionRepository } from "../../../../generated/gateway/types.ts";
+import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
+import { isHash } from "../../../core/storage/content-hash.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import type { StoredTotals } from "../../../core/storage/session-totals.ts";
+import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
+import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
+import type { Tally } from "../tally.ts";
+import { type ArchiveLimits, sessionEntries } from "./archive-format.ts";
+import { linePieces, readFilePieces } from "./file-pieces.ts";
+import { logEnding } from "./log-ending.ts";
+import { visitWorkspace } from "./workspace-export.ts";
+
+export interface SessionExportOptions {
+  readonly layout: Layout;
+  readonly limits: ArchiveLimits;
+  readonly tally: Tally;
+  /** Adds an entry to the archive. */
+  readonly add: (name: string, pieces: Iterable<Buffer>, isExecutable?: boolean) => void;
+}
+
+/** Number of events that are read at once. Each may have `eventBytes`. */
+const PAGE_EVENTS = 256;
+/** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
+const LINES = "SELECT CAST(group_concat(json, char(10)) || char(10) AS BLOB) FROM events WHERE seq > ? AND seq <= ?";
+const TIME = "SELECT json ->> 'ts' FROM events WHERE seq = ?";
+/** Events from the last start or end of a turn on. */
+const LAST_TURN = `
+  SELECT json FROM events WHERE seq >= (
+    SELECT seq FROM events WHERE type IN ('turn_started', 'turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq DESC LIMIT 1)
+  ORDER BY seq`;
+
+/** Adds the entries of a session to an archive. The log comes first, so that the archive has every version that it mentions. */
+export async function exportSession(record: SessionRecord, options: SessionExportOptions): Promise<void> {
+  const { layout, limits, tally, add } = options;
+  const { id } = record;
+  const names = sessionEntries(id);
+  add(names.events, logPieces(layout, id));
+  for (const hash of versionsOf(layout, id)) add(names.versions + hash, readFilePieces(layout.blob(id, hash)));
+  const baseline = await baselineOf(layout, id);
+  const content = join(layout.baseline(id), "content");
+  if (baseline.length > 0 && existsSync(content)) add(names.baseline, readFilePieces(content));
+  // The gateway places them again when the agent starts.
+  const skills = existsSync(layout.placedSkills(id)) ? await readPlacedSkills(layout, id) : [];
+  const emptyFolders = existsSync(layout.workspace(id))
+    ? visitWorkspace(
+        layout.workspace(id),
+        { skipped: new Set(skills.map(({ folder }) => folder)), prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
+        {
+          file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable),
+          leftOut: (path, reason) => tally.warn({ entry: names.workspace + path }, reason),
+        },
+      )
+    : [];
+  if (record.queuedTurns > 0) tally.warn({ entry: names.session }, "The session has queued turns, which are not exported.");
+  add(names.session, [Buffer.from(`${JSON.stringify({ ...described(record), emptyFolders, baseline }, null, 2)}\n`)]);
+}
+
+function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" | "baseline"> {
+  const { id, name, agentType, projectId, metadata, archived, cwd, repository, createdBy, createdAt, updatedAt } = record;
+  return {
+    ...{ id, name, agentType, metadata, archived },
+    ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined, repository: repository ? atRest(repository) : undefined }),
+    ...{ createdBy, createdAt: new Date(createdAt).toISOString(), updatedAt: new Date(updatedAt).toISOString() },
+  };
+}
+
+/** Returns the repository of a copied session. If it is not cloned completely, the next turn clones it. */
+export function atRest({ owner, name, ref, state }: SessionRepository): SessionRepository {
+  if (state === "ready") return { owner, name, ref, state };
+  return { owner, name, ref, state: "failed", message: "The session was exported before its repository was cloned." };
+}
+
+/** Reads a log as of one moment, and ends what is open in it. */
+function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
+  const path = layout.sessionDatabase(sessionId);
+  if (!existsSync(path)) return;
+  // A connection that is read-only would leave the files of the write-ahead log behind.
+  const database = new Database(path, { fileMustExist: true });
+  try {
+    database.exec("PRAGMA query_only = ON; BEGIN");
+    const totals = database.prepare("SELECT * FROM session").get() as StoredTotals | undefined;
+    if (totals === undefined) return;
+    const lines = database.prepare<[number, number], Buffer | null>(LINES).pluck();
+    for (let after = 0; after < totals.last_seq; after += PAGE_EVENTS) yield lines.get(after, after + PAGE_EVENTS) ?? Buffer.alloc(0);
+    let openTurn: ReadTurn | null = null;
+    for (const json of database.prepare<[], string>(LAST_TURN).pluck().iterate()) {
+      openTurn = trackTurn(openTurn, JSON.parse(json) as DurableEvent);
+    }
+    const lastTs = database.prepare<[number], number>(TIME).pluck().get(totals.last_seq) ?? 0;
+    const headOf = (index: number) => logHead(sessionId, totals.last_seq + 1 + index, lastTs);
+    yield* linePieces(logEnding(totals.status, openTurn).map((event, index) => wellFormedJson(serializeDurable(event, headOf(index)))));
+  } finally {
+    database.close();
+  }
+}
+
+/** Lists the hashes of the stored versions and media of a session. */
+function versionsOf(layout: Layout, sessionId: string): string[] {
+  const blobs = join(layout.session(sessionId), "blobs");
+  const folders = existsSync(blobs) ? readdirSync(blobs).filter((name) => name.length === 2) : [];
+  return folders.flatMap((folder) => readdirSync(join(blobs, folder)).filter((name) => isHash(name))).sort();
+}
+
+async function baselineOf(layout: Layout, sessionId: string): Promise<ArchivedBaselineFile[]> {
+  if (!existsSync(layout.baseline(sessionId))) return [];
+  const index = await new BaselinePack(layout, sessionId).readIndex();
+  return [...index].map(([path, { iteration, size, hash, deleted, offset }]) => ({ path, iteration, size, hash, deleted, offset }));
+}

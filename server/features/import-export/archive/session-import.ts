@@ -1,0 +1,171 @@
+import { join } from "node:path";
+import * as validators from "../../../../generated/gateway/archive-validators.js";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ArchivedSession, DurableEvent } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { isHash } from "../../../core/storage/content-hash.ts";
+import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
+import { normalizePath } from "../../../files/workspace/workspace-path.ts";
+import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
+import { SYSTEM_USER } from "../../../sessions/state/session-state.ts";
+import type { Location } from "../tally.ts";
+import { TransferError } from "../transfer-error.ts";
+import { pathDefect, sessionEntries } from "./archive-format.ts";
+import { checkedJson } from "./checked-json.ts";
+import { eachLine } from "./file-pieces.ts";
+import type { ListedEntries } from "./listed-entries.ts";
+import { type AppendEvent, buildLog } from "./session-builder.ts";
+import { atRest } from "./session-export.ts";
+import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } from "./session-source.ts";
+
+const SESSION_FOLDER = /^sessions\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\//;
+
+/** Counts the sessions of a gateway's archive, and reads those that no other thread takes. @throws TransferError if there are too many */
+export function archivedSessions(entries: ListedEntries, context: ImportContext): { count: number; source: SessionSource } {
+  const bySession = Map.groupBy(entries.all, ({ name }) => SESSION_FOLDER.exec(name)?.[1] ?? "");
+  bySession.delete("");
+  const { archiveItems } = context.limits;
+  if (bySession.size > archiveItems) throw new TransferError(`The archive has ${bySession.size} sessions. The maximum is ${archiveItems}.`);
+  context.ids.lookUp([...bySession.keys()]);
+  const sessions = [...bySession].map(([originalId, own]) => ({ originalId, names: own.map(({ name }) => name) }));
+  for (const { names } of sessions) entries.skip(names);
+  async function* read(): SessionSource {
+    for (;;) {
+      const index = Atomics.add(context.next, 0, 1);
+      const taken = sessions[index];
+      if (taken === undefined) return;
+      yield { session: await new SessionImport(taken.originalId, entries, context).run(taken.names), fraction: index / sessions.length };
+    }
+  }
+  return { count: sessions.length, source: read() };
+}
+
+/** Builds the folder of one session. A bad description or log costs the session, a bad file only itself. */
+class SessionImport {
+  readonly #originalId: string;
+  readonly #names: ReturnType<typeof sessionEntries>;
+  readonly #entries: ListedEntries;
+  readonly #context: ImportContext;
+  /** Position that is being read. */
+  #at: Location;
+
+  constructor(originalId: string, entries: ListedEntries, context: ImportContext) {
+    this.#originalId = originalId;
+    this.#names = sessionEntries(originalId);
+    this.#entries = entries;
+    this.#context = context;
+    this.#at = { entry: this.#names.session };
+  }
+
+  /** Returns null if the session is left out. */
+  async run(names: readonly string[]): Promise<ReadSession | null> {
+    const { ids, staging, tenantId, tally } = this.#context;
+    const originalId = this.#originalId;
+    const { id, exists } = ids.choose(originalId, originalId);
+    if (exists) return { originalId, id, record: null };
+    try {
+      const described = checkedJson<ArchivedSession>(await this.#entries.text(this.#names.session), validators.ArchivedSession);
+      const draft = { staging, tenantId, originalId, record: this.#recordOf(id, described) };
+      const record = await buildLog(draft, (append) => this.#readLog(append));
+      await this.#extractFiles(id, described, names);
+      ids.take(id);
+      return { originalId, id, record };
+    } catch (error) {
+      if (!(error instanceof TransferError)) throw error;
+      tally.fail("sessions", this.#at, `${error.message} The session is left out.`);
+      for (const entry of names) {
+        const defect = entry === this.#at.entry ? null : this.#entries.defectOf(entry);
+        if (defect !== null) tally.error({ entry }, defect);
+      }
+      return null;
+    }
+  }
+
+  #recordOf(id: string, described: ArchivedSession): SessionRecord {
+    const { name, agentType, projectId, metadata, archived, cwd = null, repository, createdBy, emptyFolders, baseline } = described;
+    if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID is not that in the name of the entry.");
+    for (const path of emptyFolders) checkPath(this.#names.workspace + path);
+    for (const { path } of baseline) checkRecordedPath(path);
+    const stored = this.#entries.find(this.#names.baseline)?.size ?? 0;
+    if (baseline.some(({ offset, size }) => offset !== null && (offset + size > stored || size > LIMITS.iterationBytes))) {
+      throw new TransferError("A version lies outside of the entry baseline, or is too large.");
+    }
+    const [createdAt, updatedAt] = [Date.parse(described.createdAt), Date.parse(described.updatedAt)];
+    if (!(createdAt <= LAST_TIME && updatedAt <= LAST_TIME)) throw new TransferError("A time is not a valid date.");
+    const session = {
+      ...{ name, agentType, metadata, cwd, projectId: projectId?.toLowerCase() ?? null },
+      repository: repository === undefined ? null : atRest(repository),
+      createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
+    };
+    return { ...newRecord(id, session, createdAt), archived, updatedAt };
+  }
+
+  async #readLog(append: AppendEvent): Promise<void> {
+    const { keepsAuthors, userId } = this.#context;
+    const entry = this.#names.events;
+    let [seq, line] = [0, 0];
+    this.#at = { entry };
+    try {
+      await eachLine(this.#entries.read(entry), LIMITS.eventsPageBytes, (text, position) => {
+        line = position;
+        const event = checkedJson<DurableEvent>(text, validators.DurableEvent);
+        if (event.seq !== ++seq) throw new TransferError(`The event has the number ${event.seq} instead of ${seq}.`);
+        if (event.ts > LAST_TIME) throw new TransferError("The time of the event is not a valid date.");
+        // Forks and restores write to these paths.
+        if (event.type === "file_changed" || event.type === "file_restored") checkRecordedPath(event.path);
+        if (event.type === "session_rewound" && event.afterSeq >= seq) throw new TransferError("The event rewinds to a later one.");
+        append(keepsAuthors || !("userId" in event) || event.userId === SYSTEM_USER ? event : { ...event, userId }, event.ts);
+        line = 0;
+      });
+    } finally {
+      if (line > 0) this.#at = { entry, position: line };
+    }
+  }
+
+  async #extractFiles(id: string, { emptyFolders, baseline }: ArchivedSession, names: readonly string[]): Promise<void> {
+    const { staging, tally } = this.#context;
+    const attempt = async (entry: string, run: () => Promise<unknown>) => {
+      try {
+        await run();
+      } catch (error) {
+        if (!(error instanceof TransferError)) throw error;
+        tally.error({ entry }, error.message);
+      }
+    };
+    for (const name of names) await attempt(name, () => this.#extract(id, name));
+    for (const path of emptyFolders) {
+      await attempt(this.#names.workspace + path, async () => this.#entries.makeFolder(join(staging.workspace(id), path)));
+    }
+    if (baseline.length === 0) return;
+    await new BaselinePack(staging, id).writeIndex(
+      baseline.map(({ path, iteration, size, hash, deleted, offset }) => [path, { iteration, size, hash, deleted, offset, stamp: null }]),
+    );
+  }
+
+  async #extract(id: string, name: string): Promise<void> {
+    const { staging } = this.#context;
+    const { session, events, baseline, versions, workspace } = this.#names;
+    if (name === session || name === events) return;
+    checkPath(name);
+    if (name.startsWith(workspace)) return this.#entries.extract(name, join(staging.workspace(id), name.slice(workspace.length)));
+    if (name === baseline) return this.#entries.extract(name, join(staging.baseline(id), "content"));
+    const hash = name.slice(versions.length);
+    if (!name.startsWith(versions) || !isHash(hash)) throw new TransferError("A session has no entry with this name.");
+    return this.#entries.extract(name, staging.blob(id, hash), hash);
+  }
+}
+
+function checkPath(path: string): void {
+  const defect = pathDefect(path);
+  if (defect !== null) throw new TransferError(defect);
+}
+
+/** Checks a path that a log or baseline records. Agents can create files whose names an archive cannot hold, so it may be one of those. */
+function checkRecordedPath(path: string): void {
+  try {
+    if (normalizePath(path) !== "") return;
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+  }
+  throw new TransferError("The path of a file leads out of the workspace.");
+}

@@ -1,0 +1,41 @@
+import type { Layout } from "../../../core/storage/layout.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { SessionIds } from "./session-ids.ts";
+import type { ThreadContext } from "./thread-context.ts";
+
+/** Decisions of an import that its thread needs. */
+export interface ImportRules {
+  readonly tenantId: string;
+  /** The caller. */
+  readonly userId: string;
+  /** Whether the users named in the archive stay the authors. Otherwise the caller is. */
+  readonly keepsAuthors: boolean;
+  /** Agent type of conversations from other products. */
+  readonly agentType: string;
+  /** Time of the import, in Unix milliseconds. */
+  readonly now: number;
+  /** Its only element is the index of the archive's next session. The threads of an import share it. */
+  readonly next: Int32Array;
+}
+
+/** Surroundings of the code that reads sessions from a file. */
+export interface ImportContext extends ThreadContext, ImportRules {
+  /** Layout of the folder in which sessions wait until they are added. */
+  readonly staging: Layout;
+  readonly ids: SessionIds;
+}
+
+/** A session that was read from a file. */
+export interface ReadSession {
+  /** Its ID in the archive; null for a conversation of another product. */
+  readonly originalId: string | null;
+  readonly id: string;
+  /** Null if the tenant has the session already. Otherwise its folder waits to be added. */
+  readonly record: SessionRecord | null;
+}
+
+/** Yields after each session or bad element of a file, with the share of the file that is read. */
+export type SessionSource = AsyncGenerator<{ session: ReadSession | null; fraction: number }>;
+
+/** Last millisecond that an `Instant` can express. */
+export const LAST_TIME = Date.UTC(10_000, 0) - 1;

@@ -1,0 +1,82 @@
+import { closeSync, type Dirent, fstatSync, openSync, readdirSync } from "node:fs";
+import { OpenFolder } from "../../../core/util/open-folder.ts";
+import { nullIfMissing, READ_ENTRY } from "../../../files/workspace/workspace-path.ts";
+import { pathDefect } from "./archive-format.ts";
+import { readPieces } from "./file-pieces.ts";
+
+/** Folders that tools fill again, and whose content depends on the machine. */
+const CACHES: ReadonlySet<string> = new Set(["node_modules", ".venv", "__pycache__", ".cache"]);
+const EXECUTABLE = 0o100;
+const UNREADABLE = "The file cannot be read.";
+
+/** Receiver of the files of a workspace. Paths are relative to the workspace. */
+export interface WorkspaceVisitor {
+  file(path: string, pieces: Iterable<Buffer>, isExecutable: boolean): void;
+  leftOut(path: string, reason: string): void;
+}
+
+export interface WorkspaceOptions {
+  /** Further folders that are left out without a report. */
+  readonly skipped: ReadonlySet<string>;
+  /** Beginning of the names of the entries. */
+  readonly prefix: string;
+  readonly maxFileBytes: number;
+}
+
+/**
+ * Visits the regular files of a workspace in a fixed order. Follows no link, even if an agent changes the workspace meanwhile.
+ *
+ * @returns the folders that contain nothing that was visited
+ */
+export function visitWorkspace(workspace: string, options: WorkspaceOptions, visitor: WorkspaceVisitor): string[] {
+  const empty: string[] = [];
+  const visitFolder = (open: () => OpenFolder, at: string): void => {
+    const folder = unlessMissing(open);
+    try {
+      const children = folder && unlessMissing(() => readdirSync(folder.location, { withFileTypes: true }));
+      if (children === null && at !== "") visitor.leftOut(at, "The folder cannot be read.");
+      const visited = (children ?? [])
+        .sort(byName)
+        .filter((child) => folder !== null && visitChild(folder, at === "" ? child.name : `${at}/${child.name}`, child));
+      if (visited.length === 0 && at !== "") empty.push(at);
+    } finally {
+      folder?.close();
+    }
+  };
+  const visitChild = (folder: OpenFolder, path: string, child: Dirent): boolean => {
+    if (child.isDirectory() && (CACHES.has(child.name) || options.skipped.has(path))) return false;
+    const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(folder, path, child));
+    if (defect !== null) visitor.leftOut(path, defect);
+    else if (child.isDirectory()) visitFolder(() => folder.childSync(child.name), path);
+    return defect === null;
+  };
+  /** Returns why the file was left out; null if it was not. */
+  const visitFile = (folder: OpenFolder, path: string, child: Dirent): string | null => {
+    if (!child.isFile()) return "Links and special files are not exported.";
+    const file = unlessMissing(() => openSync(folder.entry(child.name), READ_ENTRY));
+    if (file === null) return UNREADABLE;
+    try {
+      const facts = fstatSync(file);
+      if (!facts.isFile() || unlessMissing(() => folder.assertOpened(folder.entry(child.name), facts)) === null) return UNREADABLE;
+      if (facts.size > options.maxFileBytes) return `The file exceeds the maximum size of ${options.maxFileBytes} bytes.`;
+      visitor.file(path, readPieces(file, facts.size), (facts.mode & EXECUTABLE) !== 0);
+      return null;
+    } finally {
+      closeSync(file);
+    }
+  };
+  visitFolder(() => OpenFolder.openUnlessLinkSync(workspace), "");
+  return empty;
+}
+
+function unlessMissing<Result>(call: () => Result): Result | null {
+  try {
+    return call();
+  } catch (error) {
+    return nullIfMissing(error as NodeJS.ErrnoException);
+  }
+}
+
+function byName(one: Dirent, other: Dirent): number {
+  return one.name < other.name ? -1 : 1;
+}

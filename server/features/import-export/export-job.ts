@@ -1,0 +1,110 @@
+import { join } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
+import type { UploadedFile } from "../../../generated/gateway/types.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { fromRow, type SessionRow } from "../../sessions/session-record.ts";
+import type { ArchiveExport } from "./archive/archive-export.ts";
+import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
+import { PARTS } from "./parts/all-parts.ts";
+import type { ExportContext } from "./parts/archive-part.ts";
+import { credentialNames, memberList } from "./parts/people.ts";
+import { requireExporting } from "./transfer-access.ts";
+import { TransferError } from "./transfer-error.ts";
+import type { TransferRun } from "./transfer-services.ts";
+import { type ExportInput, endTransfer } from "./transfer-store.ts";
+
+/** Number of sessions that the thread gets at once. */
+const BATCH = 50;
+/** Shares of the progress at which the sessions, and all other items, are written. */
+const [SESSIONS_DONE, PARTS_DONE] = [0.8, 0.95];
+
+/** Writes an archive, and stores it as a private file of the caller. A further attempt begins anew. */
+export async function runExport(input: ExportInput, run: TransferRun): Promise<Statement[]> {
+  const { uploads, tenantId, job, membership, folder, tally, progress, signal, now } = run;
+  const { what, by } = input;
+  requireExporting(membership, what);
+  // An earlier attempt has stored the file, and the result with it.
+  if ((await uploads.rows(tenantId, ["id = ?", job.id], 1)).length > 0) return [];
+  const path = join(folder, "archive.zip");
+  const written = await withArchiveThread<ArchiveExport, { bytes: number; contentHash: string }>({ exportTo: path }, run, async (call) => {
+    const context = { ...run, call, what, sessionIds: await exportSessions(input, { ...run, call }) };
+    for (const [index, part] of PARTS.entries()) {
+      if (what !== "tenant" && part.name !== "settings") continue;
+      progress(SESSIONS_DONE + ((PARTS_DONE - SESSIONS_DONE) * index) / PARTS.length, `Exporting ${part.name}`);
+      const items = await part.export(context);
+      tally.count(part.name, "done", items.length);
+      await call("addList", part.name, items);
+    }
+    if (what === "tenant") {
+      await call("addList", "members", await memberList(run));
+      await call("addList", "credentials", await credentialNames(run));
+    }
+    return call("finish");
+  });
+  signal.throwIfAborted();
+  progress(PARTS_DONE, "Storing the archive");
+  const expiresAt = now() + LIMITS.exportTime;
+  const name = `diminuendo-${what}-${new Date(job.plannedAt).toISOString().slice(0, 10)}.zip`;
+  const end = (file: UploadedFile) => {
+    const result = { file, expiresAt: new Date(expiresAt).toISOString(), report: tally.report(written) };
+    return endTransfer({ direction: "export", id: job.id, origin: by.origin }, result, tally.findings.problems);
+  };
+  const privacy = what === "tenant" ? "tenant" : "sessions";
+  const file = { id: job.id, name, mimeType: "application/zip", createdBy: by.userId, expiresAt, privacy } as const;
+  await removeOldArchives(input, run);
+  await uploads.store(tenantId, by.origin, { path }, file, end);
+  return [];
+}
+
+/** Makes room for one more archive of the caller. Archives do not count against the quota, so their number is limited. */
+async function removeOldArchives({ by }: ExportInput, { storage, uploads, tenantId, now }: TransferRun): Promise<void> {
+  const own = "id IN (SELECT id FROM transfers WHERE created_by = ? AND kind = 'export')";
+  const newestFirst = await uploads.rows(tenantId, [own, by.userId], 2 * LIMITS.keptExports);
+  for (const row of newestFirst.slice(LIMITS.keptExports - 1)) {
+    const sql = "UPDATE transfers SET result = json_set(result, '$.expiresAt', min(result ->> 'expiresAt', ?)) WHERE id = ?";
+    await storage.transact({ kind: "registry", tenantId }, [{ sql, params: [new Date(now()).toISOString(), row.id] }]);
+    await uploads.purge(tenantId, by.origin, row);
+  }
+}
+
+/** Returns the IDs of the sessions in the archive. */
+async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportContext, "what" | "sessionIds">): Promise<string[]> {
+  const { storage, directory, tenantId, call, limits, progress } = context;
+  const registry = { kind: "registry", tenantId } as const;
+  type Listed = Pick<SessionRow, "id" | "status">;
+  const listed = await (sessionId === undefined
+    ? storage.query<Listed>(registry, "SELECT id, status FROM sessions WHERE is_copying = 0 ORDER BY id", [])
+    : storage.query<Listed>(registry, "SELECT id, status FROM sessions WHERE is_copying = 0 AND id = ?", [sessionId]));
+  if (listed.length > limits.archiveItems) {
+    throw new TransferError(`The tenant has ${listed.length} sessions. An archive can have ${limits.archiveItems}. Delete some first.`);
+  }
+  const exported: string[] = [];
+  const add = async (thread: ThreadCall<ArchiveExport>, from: number) => {
+    const batch = listed.slice(from, from + BATCH);
+    const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
+    await directory.recovery.complete(tenantId, live);
+    const ids = batch.map(({ id }) => id);
+    await Promise.all(ids.map((id) => storage.applyJournal({ sessionId: id }).catch(unlessCorrupt)));
+    const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
+    return thread("addSessions", (await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)])).map(fromRow));
+  };
+  /** A helper writes every second batch to a file of its own. The archive is the same as without it. */
+  const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {
+    if (helper !== null) await both(call("giveWay"), helper("giveWay"));
+    for (let from = 0; from < listed.length; from += helper === null ? BATCH : 2 * BATCH) {
+      progress((SESSIONS_DONE * from) / listed.length, `Exporting session ${from + 1} of ${listed.length}`);
+      exported.push(...(await both(add(call, from), helper === null ? Promise.resolve([]) : add(helper, from + BATCH))).flat());
+      if (helper !== null) await call("addPart", await helper("takePart"));
+    }
+  };
+  await (needsHelper(listed.length) ? withArchiveThread({ exportTo: join(context.folder, "part") }, context, addAll) : addAll(null));
+  if (sessionId !== undefined && exported.length === 0) throw new TransferError("The session was deleted, or its database is damaged.");
+  return exported;
+}
+
+/** Ignores that a database is damaged: the thread reports it when it reads the session. */
+function unlessCorrupt(error: unknown): void {
+  if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
+}

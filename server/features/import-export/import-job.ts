@@ -1,0 +1,145 @@
+import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
+import type { ImportReport } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { listEntry, sessionEntries } from "./archive/archive-format.ts";
+import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
+import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
+import { ImportedItems } from "./imported-items.ts";
+import { PARTS } from "./parts/all-parts.ts";
+import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
+import { suggestions } from "./parts/people.ts";
+import { placeSessions, removeUnregistered } from "./session-placement.ts";
+import { Tally } from "./tally.ts";
+import { importReader, requireImporting } from "./transfer-access.ts";
+import { TransferError } from "./transfer-error.ts";
+import type { TransferRun } from "./transfer-services.ts";
+import { endTransfer, type ImportInput } from "./transfer-store.ts";
+
+/** Share of the progress at which the sessions are imported. */
+const SESSIONS_DONE = 0.8;
+/** Number of sessions that the report lists. */
+const LISTED_SESSIONS = 100;
+
+/** Imports a file. A dry run does the same work, and then discards it. A further attempt skips what is there already. */
+export async function runImport(input: ImportInput, run: TransferRun): Promise<Statement[]> {
+  const { uploads, tenantId, job, membership, staging, tally, progress, now } = run;
+  const { by, fileId, agentType, copyExisting } = input;
+  await removeUnregistered(run, tenantId);
+  const file = await uploads.find(tenantId, fileId, importReader(membership));
+  if (file === null) throw new TransferError("The file was deleted. Upload it again.");
+  requireImporting(membership, file);
+  const items = await ImportedItems.read(run);
+  const keepsAuthors = membership.may("tenant:admin");
+  const request = {
+    ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folders: staging.folders },
+    ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
+    next: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+  };
+  progress(0, "Reading the file");
+  const report = await uploads.withLocalFile(tenantId, file, (path) =>
+    withArchiveThread<ArchiveImport, ImportReport>({ ...request, path }, run, async (call) => {
+      const shared = needsHelper(await call("open")) ? { ...request, path } : null;
+      const authorOf = (userId: string) => (keepsAuthors ? userId : by.userId);
+      const context: ImportContext = { ...run, ...input, call, authorOf, sessions: new Map(), projects: new Set(), knownEntries: [] };
+      const sessionIds = await importSessions(context, items, shared).catch(async (error: unknown) => {
+        await removeUnregistered(run, tenantId);
+        throw error;
+      });
+      for (const [index, part] of PARTS.entries()) {
+        const report = (fraction: number) => {
+          progress(SESSIONS_DONE + ((1 - SESSIONS_DONE) * (index + fraction)) / PARTS.length, `Importing ${part.name}`);
+        };
+        await importPart(part, context, items, report);
+      }
+      const suggested = await suggestions(context);
+      const { format, ...read } = await call("finish", context.knownEntries);
+      return { ...tally.report(read), format, sessionIds, ...suggested, omitted: tally.findings.omitted };
+    }),
+  );
+  return [...endTransfer({ direction: "import", id: job.id, origin: by.origin }, { report }, tally.findings.problems), items.forget()];
+}
+
+/** Returns the IDs of the first sessions that were imported. @param shared the request for a second thread; null for none */
+async function importSessions(context: ImportContext, items: ImportedItems, shared: ImportRequest | null): Promise<string[]> {
+  const { call, tally, dryRun, by, staging, signal, progress } = context;
+  const imported: string[] = [];
+  const agentTypes = new Set<string>();
+  let reached = 0;
+  const take = async ({ sessions, fraction }: SessionBatch) => {
+    signal.throwIfAborted();
+    const records = sessions.flatMap(({ record }) => record ?? []);
+    if (!dryRun) await placeSessions(records, context, items, by.origin);
+    else for (const { id } of records) for (const path of staging.foldersOf(id)) await removeTree(path);
+    for (const { originalId, id, record } of sessions) {
+      const isImported = record !== null || items.earlier("sessions").has(id);
+      tally.count("sessions", isImported ? "done" : "existing");
+      if (isImported) imported.push(id);
+      if (originalId !== null) context.sessions.set(originalId, id);
+      if (record === null || agentTypes.has(record.agentType)) continue;
+      agentTypes.add(record.agentType);
+      if (isInCatalogue(context, record.agentType)) continue;
+      const message = `This gateway has no agent "${record.agentType}". Its sessions can be read, and run turns once an operator adds it.`;
+      tally.warn({ entry: originalId === null ? context.fileName : sessionEntries(originalId).session }, message);
+    }
+    reached = Math.max(reached, fraction);
+    progress(SESSIONS_DONE * reached, `${dryRun ? "Checked" : "Imported"} ${imported.length} sessions`);
+  };
+  const takeAll = async (thread: ThreadCall<ArchiveImport>) => {
+    let batch = await thread("nextSessions");
+    // The thread builds the next sessions meanwhile.
+    while (!batch.isLast) [, batch] = await both(take(batch), thread("nextSessions"));
+    await take(batch);
+  };
+  const help = async (request: ImportRequest) => {
+    const own = new Tally();
+    await withArchiveThread<ArchiveImport, void>(request, { ...context, tally: own }, async (helper) => {
+      await helper("giveWay");
+      await helper("open");
+      // The first thread has reported the problems of the archive as a whole.
+      own.take();
+      await takeAll(helper);
+    });
+    tally.add(own.take());
+  };
+  if (shared === null) await takeAll(call);
+  else await call("giveWay").then(() => both(takeAll(call), help(shared)));
+  return dryRun ? [] : imported.slice(0, LISTED_SESSIONS);
+}
+
+async function importPart(part: ArchivePart, context: ImportContext, items: ImportedItems, report: (fraction: number) => void) {
+  const { tally, dryRun, signal } = context;
+  const { name } = part;
+  const lines = await readList(context, name);
+  if (lines.length === 0) return;
+  const plan = await part.importer(context);
+  const seen = new Set<string>();
+  for (const [index, { item, position }] of lines.entries()) {
+    signal.throwIfAborted();
+    report(index / lines.length);
+    const at = { entry: listEntry(name), position };
+    const key = part.keyOf(item);
+    const wasBegun = items.earlier(name).has(key);
+    try {
+      if (seen.has(key)) throw new TransferError("The list contains the item twice.");
+      seen.add(key);
+      const write = await plan(item, { warn: (message) => tally.warn(at, message), wasBegun });
+      if (write !== null && !dryRun) {
+        await items.begin(name, [key]);
+        await write();
+      }
+      tally.count(name, write !== null || wasBegun ? "done" : "existing");
+    } catch (error) {
+      tally.fail(name, at, refusalOf(error));
+    }
+  }
+}
+
+/** Returns the reason for which an item was rejected. Throws errors again that another attempt may not meet. */
+function refusalOf(error: unknown): string {
+  if (error instanceof TransferError) return error.message;
+  if (!(error instanceof GatewayError) || (ERROR_CODES[error.code].status >= 500 && error.code !== "QUOTA_EXCEEDED")) throw error;
+  const [detail] = error.data.details ?? [];
+  return detail === undefined ? error.message : `The field ${detail.path} ${detail.message}.`;
+}

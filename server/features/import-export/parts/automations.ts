@@ -1,0 +1,86 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ArchivedAutomation } from "../../../../generated/gateway/types.ts";
+import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
+import { newToken } from "../../../core/security/random-token.ts";
+import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import type { Definition, StoredAutomation } from "../../automations/automation.ts";
+import { requireActing } from "../../automations/automation-access.ts";
+import { insertAutomation } from "../../automations/automation-store.ts";
+import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
+import { checkDefinition } from "../../automations/check-definition.ts";
+import { hasProject } from "../../settings/project-checks.ts";
+import { projectDefaults } from "../../settings/projects/project-defaults.ts";
+import { TransferError } from "../transfer-error.ts";
+import { type ArchivePart, type ImportContext, isInCatalogue, timeIn } from "./archive-part.ts";
+
+export const automations: ArchivePart<"automations"> = {
+  name: "automations",
+  keyOf: ({ id }) => canonicalId(id),
+
+  async export({ automations: { automations: store }, tenantId, sessionIds }) {
+    const all = await store.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations);
+    const exported = new Set<string | null>(sessionIds);
+    return all.reverse().map(({ id, name, definition, state, sessionId, createdBy, createdAt }) => ({
+      ...{ id, definition: { name, ...definition } as ArchivedAutomation["definition"], state },
+      ...omitUndefined({ sessionId: exported.has(sessionId) ? (sessionId ?? undefined) : undefined }),
+      ...{ createdBy, createdAt: new Date(createdAt).toISOString() },
+    }));
+  },
+
+  async importer(context) {
+    const { storage, tenantId, membership, by, sessions, now } = context;
+    const { automations: store, webhooks } = context.automations;
+    const defaultAgent = async (_: string, projectId: string) =>
+      (await projectDefaults(context.configStore, tenantId, projectId)).agentType;
+    let count = (await store.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations)).length;
+    return async (item, { warn }) => {
+      requirePermission(membership, "automation:write");
+      requireActing(membership);
+      const id = canonicalId(item.id);
+      if ((await store.read(tenantId, id)) !== null) return null;
+      // The validator has filled in the defaults.
+      const { name, webhookSecret: _secret, ...definition } = item.definition as ArchivedAutomation["definition"] & Definition;
+      const problem = await reasonToPause(item, definition, context);
+      if (++count > LIMITS.automations) throw new TransferError(`The tenant has ${LIMITS.automations} automations already.`);
+      const hasWebhook = definition.triggers.some(({ type }) => type === "webhook");
+      if (problem !== null) warn(`The automation "${name}" is paused. ${problem}`);
+      else if (hasWebhook) warn(`The webhook of the automation "${name}" has a new URL. Enter it at the service that calls it.`);
+      const [unlimited] = await unlimitedAgents(definition, tenantId, { catalogue: context.catalogue, defaultAgent });
+      if (unlimited !== undefined) warn(`The cost limit of the automation "${name}" does not hold: the agent "${unlimited}" has no price.`);
+      return async () => {
+        const time = now();
+        const automation: StoredAutomation = {
+          ...{ id, name, definition, number: 0, state: "active", problem: null, anchor: time, nextAt: null, sessionId: null, version: 1 },
+          secrets: hasWebhook ? await webhooks.seal(tenantId, id, { path: newToken() }) : null,
+          ...{ createdBy: by.userId, createdAt: timeIn(item.createdAt, context), updatedAt: time },
+        };
+        const state = problem === null ? item.state : "paused";
+        const sessionId = sessions.get(canonicalId(item.sessionId)) ?? null;
+        await storage.transact(
+          { kind: "registry", tenantId },
+          insertAutomation({ ...automation, state, problem, sessionId }, LIMITS.automations, by.origin),
+        );
+      };
+    };
+  },
+};
+
+/**
+ * Returns why an automation must not run before its importer has looked at it; null if it may.
+ *
+ * @throws GatewayError if it is not valid
+ */
+async function reasonToPause({ createdBy }: ArchivedAutomation, definition: Definition, context: ImportContext): Promise<string | null> {
+  const { configStore, tenantId, by, projects, now } = context;
+  const missing: string[] = [];
+  await checkDefinition(definition, definition, tenantId, {
+    checkAgent: (agentType) => void (isInCatalogue(context, agentType) || missing.push(agentType)),
+    hasProject: async (_, id) => projects.has(id) || hasProject(await configStore.tenant(tenantId), tenantId, id),
+    now,
+  });
+  if (missing.length > 0) return `This gateway has no agent "${missing[0]}". Choose another one, and resume it.`;
+  if (definition.triggers.some((trigger) => trigger.type === "webhook" && trigger.scheme !== "none")) {
+    return "An archive contains no secrets. Enter the secret of its webhook, and resume it.";
+  }
+  return createdBy === by.userId ? null : "Another user has written it, and now it acts for you. Check it, and resume it.";
+}

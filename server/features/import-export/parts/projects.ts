@@ -1,0 +1,50 @@
+import { ProjectsCreate_body } from "../../../../generated/gateway/body-validators.js";
+import type { Project } from "../../../../generated/gateway/types.ts";
+import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
+import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { actorOf } from "../../settings/actor.ts";
+import { listRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
+import { placesOf } from "../../settings/projects/projects-operations.ts";
+import { TransferError } from "../transfer-error.ts";
+import { type ArchivePart, isInCatalogue } from "./archive-part.ts";
+
+const PAGE = 200;
+
+export const projects: ArchivePart<"projects"> = {
+  name: "projects",
+  keyOf: ({ id }) => canonicalId(id),
+
+  async export({ configStore, tenantId, membership }) {
+    if (!(await configStore.mayHaveEntries())) return [];
+    const tenant = await configStore.tenant(tenantId);
+    const found: Project[] = [];
+    let cursor: string | undefined;
+    do {
+      const { records, nextCursor } = await listRecords(tenant, placesOf(membership), PAGE, cursor);
+      found.push(...records.map(({ value }) => known(value as Project)));
+      cursor = nextCursor ?? undefined;
+    } while (cursor !== undefined);
+    return found;
+  },
+
+  async importer(context) {
+    const { configStore, tenantId, membership, authorOf } = context;
+    const tenant = await configStore.tenant(tenantId);
+    const places = placesOf(membership);
+    return async (item, { warn }) => {
+      requirePermission(membership, "project:write");
+      const project = known({ ...item, id: canonicalId(item.id), createdBy: authorOf(item.createdBy) });
+      const { id, agentType } = project;
+      if ((await readRecord(tenant, places, id)) !== null) return null;
+      if (!ProjectsCreate_body(project)) throw new TransferError("The metadata of the project is too large.");
+      if (agentType !== undefined && !isInCatalogue(context, agentType)) warn(`This gateway has no agent "${agentType}".`);
+      context.projects.add(id);
+      return () => writeRecord(tenant, places, id, project, 0, actorOf(membership));
+    };
+  },
+};
+
+/** Returns the fields of a project in a fixed order, and no others. */
+function known({ id, name, description, metadata, agentType, repository, createdAt, createdBy, updatedAt }: Project): Project {
+  return { id, name, description, metadata, ...omitUndefined({ agentType, repository }), createdAt, createdBy, updatedAt };
+}

@@ -1,0 +1,44 @@
+import { requirePermission } from "../../../core/request/authorize.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { withGatewayErrors } from "../../rooms/room-errors.ts";
+import { settingsOf } from "../../rooms/room-record.ts";
+import { listEntry, roomEventsEntry } from "../archive/archive-format.ts";
+import type { ArchivePart } from "./archive-part.ts";
+
+/** The rooms that members have created, with their history. */
+export const rooms: ArchivePart<"rooms"> = {
+  name: "rooms",
+  keyOf: ({ id }) => id,
+
+  async export({ rooms: transfer, configStore, tenantId, membership, tally, call }) {
+    if (!(await configStore.mayHaveEntries())) return [];
+    const { visible, hidden } = await transfer.list(membership);
+    visible.sort((one, other) => (one.id < other.id ? -1 : 1));
+    const at = { entry: listEntry("rooms") };
+    if (hidden > 0) tally.warn(at, `Rooms that you may not see are not exported: ${hidden}. Seeing all of them requires room:manage.`);
+    for (const room of visible) await call("addRoomEvents", room.id, await transfer.history(tenantId, room.id));
+    return visible.map(({ id, record }) => ({ id, ...settingsOf(record), createdBy: record.createdBy ?? "" }));
+  },
+
+  async importer({ rooms: transfer, tenantId, membership, catalogue, authorOf, call, knownEntries }) {
+    // Loaded on demand, because they need the compiler of schemas.
+    const { importedRecord } = await import("../../rooms/room-changes.ts");
+    const { settingsProblems } = await import("../../rooms/check-settings.ts");
+    return async (room, { warn }) => {
+      knownEntries.push(roomEventsEntry(room.id));
+      requirePermission(membership, "room:create");
+      if (await transfer.exists(tenantId, room.id)) return null;
+      const details = settingsProblems(room);
+      if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
+      const { agents = [] } = room;
+      for (const { agentType } of agents) catalogue.check(agentType);
+      if (agents.length > 0) warn(`The agents of the room "${room.id}" now act for you.`);
+      const history = await call("roomEvents", room.id);
+      if (history.length > 0) requirePermission(membership, "room:write");
+      return async () => {
+        const record = importedRecord(room, authorOf(room.createdBy), { caller: membership, catalogue });
+        await withGatewayErrors(() => transfer.create(tenantId, { id: room.id, record, history }));
+      };
+    };
+  },
+};

@@ -1,0 +1,67 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ArchivedSkill, Skill } from "../../../../generated/gateway/types.ts";
+import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
+import { actorOf } from "../../settings/actor.ts";
+import { unpack } from "../../skills/archive.ts";
+import { skillFiles } from "../../skills/skill-files.ts";
+import { TransferError } from "../transfer-error.ts";
+import type { TransferRun } from "../transfer-services.ts";
+import { type ArchivePart, extractor } from "./archive-part.ts";
+
+const PAGE = 200;
+
+export const skills: ArchivePart<"skills"> = {
+  name: "skills",
+  keyOf: ({ id }) => canonicalId(id),
+
+  async export(context) {
+    const { tenantId, call, tally } = context;
+    const items: ArchivedSkill[] = [];
+    for (const skill of await allSkills(context)) {
+      const { id, name, enabled, createdBy } = skill;
+      if (await call("addFile", entryOf(id), context.skills.archiveOf(tenantId, skill))) items.push({ id, name, enabled, createdBy });
+      else tally.fail("skills", { entry: entryOf(id) }, `The files of the skill "${name}" are missing.`);
+    }
+    return items;
+  },
+
+  async importer(context) {
+    const { tenantId, membership, authorOf, knownEntries } = context;
+    const present = await allSkills(context);
+    const names = new Set(present.map(({ name }) => name));
+    const extract = extractor(context);
+    const change = { tenantId, actor: actorOf(membership) };
+    return async (item, { warn, wasBegun }) => {
+      const id = canonicalId(item.id);
+      knownEntries.push(entryOf(id));
+      requirePermission(membership, "skill:write");
+      const enable = async () => {
+        if (item.enabled && membership.may("skill:manage")) await context.skills.enable(change, id, {}, true);
+      };
+      if (present.some((skill) => skill.id === id)) return wasBegun ? enable : null;
+      // A skill that was uploaded as a folder has no limit on its packed size.
+      const content = skillFiles(await unpack(await extract(entryOf(id), { maxBytes: 2 * LIMITS.skillUnpackedBytes })));
+      const { name } = content.header;
+      if (names.has(name)) throw new TransferError(`The tenant has another skill with the name "${name}".`);
+      names.add(name);
+      if (item.enabled && !membership.may("skill:manage")) warn(`The skill "${name}" stays disabled: enabling it requires skill:manage.`);
+      return () => context.skills.create(change, authorOf(item.createdBy), id, content).then(enable);
+    };
+  },
+};
+
+async function allSkills({ skills, configStore, tenantId }: TransferRun): Promise<Skill[]> {
+  if (!(await configStore.mayHaveEntries())) return [];
+  const found: Skill[] = [];
+  let cursor: string | undefined;
+  do {
+    const { items, nextCursor } = await skills.list(tenantId, {}, PAGE, cursor);
+    found.push(...items);
+    cursor = nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  return found;
+}
+
+function entryOf(id: string): string {
+  return `skills/${id}.zip`;
+}

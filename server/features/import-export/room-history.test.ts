@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import type { RoomEvent } from "../../../generated/gateway/types.ts";
+import { DATA_BYTES } from "../../../packages/rooms/src/core/limits.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { archiveOf, entriesOf, lines } from "./testing/archives.ts";
+import { TransferClient } from "./testing/transfer-client.ts";
+
+const CHAT = { id: "chat", name: "Chat", events: [{ name: "message", history: { enabled: true, limit: 3 } }, { name: "typing" }] };
+
+const eventOf = (seq: number, more: object = {}) => ({
+  ...{ type: "room_event", roomId: "chat", seq, ts: 1000, event: "message", from: "bob", data: seq },
+  ...more,
+});
+const chatWith = (...events: object[]) =>
+  archiveOf({ "rooms.jsonl": lines({ ...CHAT, createdBy: "bob" }), "rooms/chat.jsonl": lines(...events) });
+
+test("an archive has the history of a room and no other events, and the imported room continues behind it", async () => {
+  const gateway = await startTestGateway({ withTokens: true });
+  const [ada, gus] = [new TransferClient(gateway), new TransferClient(gateway, "globex~gus")];
+  await ada.call("POST", "rooms", CHAT);
+  for (const event of ["message", "message", "typing", "message", "message", "typing"]) {
+    await ada.call("POST", "rooms/chat/events", { event, data: "Hello" });
+  }
+  const { archive } = await ada.export();
+  const exported = String((await entriesOf(archive))["rooms/chat.jsonl"]);
+  expect(exported.match(/(?<="seq":)\d+/g)).toEqual(["2", "4", "5"]);
+
+  expect((await gus.import(archive, { dryRun: true })).problems).toEqual([]);
+  expect(await gus.items("rooms")).toEqual([]);
+  expect((await gus.import(archive)).problems).toEqual([]);
+  expect((await gus.import(archive)).problems).toEqual([]);
+  expect(lines(...(await gus.items("rooms/chat/events"))).trim()).toBe(exported.trim());
+  expect(await gus.call("POST", "rooms/chat/events", { event: "message", data: "Hi" })).toMatchObject({ seq: 6 });
+});
+
+test("a bad event is named, and costs only itself", async () => {
+  const ada = new TransferClient(await startTestGateway({ withTokens: true }));
+  const text = (bytes: number) => ({ data: "x".repeat(bytes - 2) });
+  const archive = await chatWith(
+    eventOf(2),
+    eventOf(2),
+    eventOf(3, { roomId: "other" }),
+    eventOf(4, { event: 'a"b' }),
+    eventOf(5, text(DATA_BYTES + 1)),
+    eventOf(6, text(DATA_BYTES)),
+    eventOf(7, { ts: Date.now() + 86_400_000 }),
+  );
+  const { problems } = await ada.import(archive);
+  expect(problems.map((problem) => problem.split(" ", 2).join(" "))).toEqual([2, 3, 4, 5].map((line) => `error rooms/chat.jsonl:${line}`));
+  const events = await ada.items<RoomEvent>("rooms/chat/events");
+  expect(events.map(({ seq, from }) => `${seq} ${from}`)).toEqual(["2 bob", "6 bob", "7 bob"]);
+  expect(events.at(-1)?.ts).toBeLessThanOrEqual(Date.now());
+});
+
+test("a member imports no events in the name of others", async () => {
+  const gateway = await startTestGateway({ withTokens: true });
+  const owner = await gateway.connect("acme~ada");
+  await owner.request({ type: "manage_members", action: "add", userId: "cy", role: "member" }, "member_list");
+  const cy = new TransferClient(gateway, "acme~cy");
+  expect((await cy.import(await chatWith(eventOf(1)))).problems).toEqual([]);
+  expect(await cy.items("rooms/chat/events")).toMatchObject([{ seq: 1, from: "cy" }]);
+});

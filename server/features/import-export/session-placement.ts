@@ -1,0 +1,49 @@
+import { serializeSessionCreated } from "../../../generated/gateway/serializers.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { auditedSession } from "../../sessions/audited-session.ts";
+import { insertSession, type SessionRecord, toSession } from "../../sessions/session-record.ts";
+import type { ImportedItems } from "./imported-items.ts";
+import type { TransferRun, TransferServices } from "./transfer-services.ts";
+
+const COMPLETE = `
+  UPDATE sessions SET archived = ?, status = ?, last_seq = ?, copied_seq = ?, input_tokens = ?, output_tokens = ?, cost_amount = ?,
+    cost_currency = ?
+  WHERE id = ?`;
+
+/**
+ * Adds sessions whose folders are complete. The order is: record the intent, store files and logs, insert the rows. A session therefore
+ * appears whole or not at all, and `removeUnregistered` finds every folder that a crash leaves.
+ */
+export async function placeSessions(records: readonly SessionRecord[], run: TransferRun, items: ImportedItems, origin: Origin) {
+  const { storage, sessionStore, broadcaster, tenantId, job, staging } = run;
+  if (records.length === 0) return;
+  const ids = records.map(({ id }) => id);
+  const statements = () => records.flatMap((record) => registration(record, job.id, origin));
+  await items.begin("sessions", ids);
+  await (await sessionStore()).add(tenantId, records, staging, () => storage.transact({ kind: "registry", tenantId }, statements()));
+  for (const record of records)
+    await broadcaster.announceEverywhere(textFrame(serializeSessionCreated({ session: toSession(record) })), { tenantId });
+}
+
+function registration(record: SessionRecord, importId: string, origin: Origin): Statement[] {
+  const { id, agentType, archived, status, lastSeq, inputTokens, outputTokens, cost } = record;
+  const totals = [status, lastSeq, lastSeq, inputTokens, outputTokens, cost?.amount ?? null, cost?.currency ?? null];
+  const change = { before: null, after: auditedSession(record) };
+  return [
+    insertSession(record),
+    { sql: COMPLETE, params: [archived ? 1 : 0, ...totals, id] },
+    journalEntry(origin, { type: "session.imported", subject: `sessions/${id}`, data: { agentType, importId }, ...change }),
+  ];
+}
+
+/** Removes the sessions that imports of a tenant have stored without inserting their rows. None of its imports may be placing sessions. */
+export async function removeUnregistered({ storage, sessionStore }: TransferServices, tenantId: string): Promise<void> {
+  const registry = { kind: "registry", tenantId } as const;
+  const unregistered = "imported_items WHERE kind = 'sessions' AND key NOT IN (SELECT id FROM sessions)";
+  if (!storage.hasRegistry(tenantId)) return;
+  const rows = await storage.query<{ key: string }>(registry, `SELECT key FROM ${unregistered}`, []);
+  for (const { key: sessionId } of rows) await (await sessionStore()).discard(tenantId, sessionId);
+  if (rows.length > 0) await storage.transact(registry, [{ sql: `DELETE FROM ${unregistered}`, params: [] }]);
+}

@@ -1,0 +1,47 @@
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { JobContext } from "../../core/jobs/job.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import type { RoleStore } from "../../identity/people/roles/role-store.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { Automations } from "../automations/automations.ts";
+import type { RoomTransfer } from "../rooms/room-transfer.ts";
+import type { ConfigStore } from "../settings/config-store.ts";
+import type { SkillsService } from "../skills/skills-service.ts";
+import type { ArchiveThreadOptions } from "./archive/archive-thread.ts";
+import type { SessionStore } from "./session-store.ts";
+
+/** The parts of the gateway that exports read and imports write. */
+export interface TransferServices {
+  readonly storage: Storage;
+  readonly gateways: Pick<Gateways, "claim" | "release">;
+  /** Loads its code on first use. */
+  readonly sessionStore: () => Promise<SessionStore>;
+  readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
+  readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType" | "pricing">;
+  readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
+  readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
+  readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
+  readonly members: Pick<MemberDirectory, "current" | "list">;
+  readonly roles: Pick<RoleStore, "list" | "read" | "write">;
+  readonly rooms: RoomTransfer;
+  readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;
+  readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** One attempt of an export or import. */
+export interface TransferRun extends TransferServices, JobContext, ArchiveThreadOptions {
+  /** Access of the caller. */
+  readonly membership: Membership;
+  /** An empty folder, which is removed afterwards. */
+  readonly folder: string;
+  /** Layout of `folder`, in which imported sessions wait until they are added. In a cluster, their databases are on the local disk. */
+  readonly staging: Layout;
+}

@@ -1,0 +1,123 @@
+import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { IncomingMessage } from "./channel.ts";
+
+/** A thread that belongs to a session. */
+export interface Conversation {
+  readonly thread: string;
+  readonly sessionId: string;
+  /** The thread shows everything up to this event. */
+  readonly shownSeq: number;
+}
+
+/** Time for which messages are remembered after they were handled, in ms. Services deliver them again for some hours. */
+const REMEMBERED_MS = 30 * 24 * 60 * 60 * 1000;
+const SELECT = 'SELECT thread, session_id AS "sessionId", shown_seq AS "shownSeq" FROM conversations';
+
+/** Conversations of a tenant at one service, with the messages that are not handled and the posts that are not complete. */
+export class ConversationStore {
+  readonly #storage: Pick<Storage, "query" | "transact">;
+  readonly #tenantId: string;
+  readonly #integration: string;
+
+  constructor(storage: Pick<Storage, "query" | "transact">, tenantId: string, integration: string) {
+    this.#storage = storage;
+    this.#tenantId = tenantId;
+    this.#integration = integration;
+  }
+
+  async ofThread(thread: string): Promise<Conversation | null> {
+    const [found] = await this.#query<Conversation>(`${SELECT} WHERE integration = ? AND thread = ?`, [this.#integration, thread]);
+    return found ?? null;
+  }
+
+  /** Lists the conversations whose sessions have events that the thread may not show yet. */
+  behind(): Promise<Conversation[]> {
+    const sql = `${SELECT} JOIN sessions ON sessions.id = session_id WHERE integration = ? AND last_seq > shown_seq`;
+    return this.#query<Conversation>(sql, [this.#integration]);
+  }
+
+  /** Returns the number of the newest entry of the tenant's journal. */
+  async newestEntry(): Promise<number> {
+    const [entry] = await this.#query<{ newest: number | null }>("SELECT max(sequence) AS newest FROM journal", []);
+    return entry?.newest ?? 0;
+  }
+
+  /** Lists the conversations whose sessions some entries of the journal are about. */
+  changed(after: number, until: number): Promise<Conversation[]> {
+    // The plus keeps SQLite from reading all conversations of the integration.
+    const subjects = "SELECT substr(subject, length('sessions/') + 1) FROM journal WHERE sequence > ? AND sequence <= ?";
+    return this.#query<Conversation>(`${SELECT} WHERE +integration = ? AND session_id IN (${subjects})`, [this.#integration, after, until]);
+  }
+
+  /** Returns the statement that binds a thread to a new session. It fails if the thread has a session. */
+  begin(thread: string, sessionId: string): Statement {
+    const sql = "INSERT INTO conversations (integration, thread, session_id) VALUES (?, ?, ?)";
+    return { sql, params: [this.#integration, thread, sessionId] };
+  }
+
+  /** Records that a thread shows everything up to an event. */
+  async shown(sessionId: string, seq: number): Promise<void> {
+    await this.#transact([
+      { sql: "UPDATE conversations SET shown_seq = ? WHERE session_id = ?", params: [seq, sessionId] },
+      { sql: "DELETE FROM conversation_posts WHERE session_id = ?", params: [sessionId] },
+    ]);
+  }
+
+  /** Returns the IDs of the posts that were sent since then, by key. An ID is null if it is not known whether the post was sent. */
+  async posts(sessionId: string): Promise<Map<string, string | null>> {
+    const sql = "SELECT key, post_id AS id FROM conversation_posts WHERE session_id = ?";
+    return new Map((await this.#query<{ key: string; id: string | null }>(sql, [sessionId])).map(({ key, id }) => [key, id]));
+  }
+
+  /** Records a post: without ID before it is sent, with its ID afterwards. Does nothing if the session was deleted. */
+  async writePost(sessionId: string, key: string, id: string | null): Promise<void> {
+    const sql = `INSERT OR REPLACE INTO conversation_posts (session_id, key, post_id)
+      SELECT session_id, ?, ? FROM conversations WHERE session_id = ?`;
+    await this.#transact([{ sql, params: [key, id, sessionId] }]);
+  }
+
+  /** Stores messages until they are handled. Returns those that have not been received before. */
+  async receive(messages: readonly IncomingMessage[], now: number): Promise<IncomingMessage[]> {
+    const sql = "INSERT OR IGNORE INTO conversation_messages (integration, id, body, received_at) VALUES (?, ?, ?, ?)";
+    const add = (id: string, body: string | null): Statement => ({ sql, params: [this.#integration, id, body, now] });
+    const added = await this.#transact([
+      ...messages.map((message) => add(message.id, JSON.stringify(message))),
+      ...messages.flatMap(({ covers = [] }) => covers.map((id) => add(id, null))),
+      { sql: "DELETE FROM conversation_messages WHERE body IS NULL AND received_at < ?", params: [now - REMEMBERED_MS] },
+    ]);
+    return messages.filter((_message, index) => added[index] === 1);
+  }
+
+  /** Records that a message is handled. */
+  async handled(id: string): Promise<void> {
+    const sql = "UPDATE conversation_messages SET body = NULL WHERE integration = ? AND id = ?";
+    await this.#transact([{ sql, params: [this.#integration, id] }]);
+  }
+
+  /** Lists the messages that are not handled, in the order in which they were received. */
+  async unhandled(): Promise<IncomingMessage[]> {
+    const sql = "SELECT body FROM conversation_messages WHERE integration = ? AND body IS NOT NULL ORDER BY received_at, id";
+    return (await this.#query<{ body: string }>(sql, [this.#integration])).map(({ body }) => JSON.parse(body) as IncomingMessage);
+  }
+
+  /** Returns the time up to which the service was asked for changes, in Unix milliseconds; null if it never was. */
+  async askedUntil(): Promise<number | null> {
+    const sql = "SELECT asked_until AS time FROM conversation_sources WHERE integration = ?";
+    const [source] = await this.#query<{ time: number }>(sql, [this.#integration]);
+    return source?.time ?? null;
+  }
+
+  async writeAskedUntil(time: number): Promise<void> {
+    const sql = "INSERT OR REPLACE INTO conversation_sources (integration, asked_until) VALUES (?, ?)";
+    await this.#transact([{ sql, params: [this.#integration, time] }]);
+  }
+
+  #query<Row>(sql: string, params: readonly SqlValue[]): Promise<Row[]> {
+    return this.#storage.query<Row>({ kind: "registry", tenantId: this.#tenantId }, sql, params);
+  }
+
+  #transact(statements: readonly Statement[]): Promise<number[]> {
+    return this.#storage.transact({ kind: "registry", tenantId: this.#tenantId }, statements);
+  }
+}

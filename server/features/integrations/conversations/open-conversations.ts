@@ -1,0 +1,82 @@
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
+import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
+import type { OwnerCalls } from "../../../sessions/owners/owner-calls.ts";
+import type { SessionsService } from "../../../sessions/sessions-service.ts";
+import type { IntegrationSettings } from "../integration.ts";
+import type { IntegrationsService } from "../integrations-service.ts";
+import { type Channel, RejectedError } from "./channel.ts";
+import { ConversationStore } from "./conversation-store.ts";
+import { Conversations } from "./conversations.ts";
+import { Participants } from "./participants.ts";
+import { ThreadFollowers } from "./thread-followers.ts";
+
+/** Parts of the gateway that conversations use. */
+export interface ConversationParts {
+  readonly storage: Storage;
+  readonly members: MemberDirectory;
+  readonly owners: OwnerCalls;
+  readonly broadcaster: Broadcaster;
+  readonly sessions: SessionsService;
+  readonly background: BackgroundSessions;
+  readonly catalogue: AgentCatalogue;
+  /** Returns the agent of a project's new sessions; undefined if it has none. */
+  readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
+  /** Learns whether connections work. */
+  readonly integrations: Pick<IntegrationsService, "failed" | "worked">;
+  /** URL of the gateway; null if it is not known. */
+  readonly publicUrl: string | null;
+  readonly log: Logger;
+  readonly now: () => number;
+}
+
+/** Connects the threads of a channel to the sessions of a tenant. @param name name of the integration */
+export function openConversations(
+  parts: ConversationParts,
+  { tenantId, name, settings, channel }: { tenantId: string; name: string; settings: IntegrationSettings; channel: Channel },
+): Conversations {
+  const { storage, members, owners, broadcaster, sessions, background, catalogue, publicUrl, now } = parts;
+  const log = parts.log.child({ tenantId, integration: name });
+  const store = new ConversationStore(storage, tenantId, name);
+  const participants = new Participants({ storage, members }, tenantId, settings.strangers ?? null);
+  const followers = new ThreadFollowers({
+    tenantId,
+    channel,
+    store,
+    participants,
+    owners,
+    background,
+    broadcaster,
+    events: storage.sessionEvents,
+    publicUrl,
+    isFromThread: (clientTurnId) => Conversations.isFromThread(name, clientTurnId),
+    onCall: (error) => reportCall(parts, tenantId, name, error),
+    warn: (sessionId, message, error) => log.warn({ sessionId, error }, message),
+  });
+  const { agentType, projectId } = settings;
+  const agentOf = async () => {
+    const ofProject = projectId === undefined ? undefined : await parts.defaultAgent(tenantId, projectId);
+    return agentType ?? ofProject ?? catalogue.defaultType();
+  };
+  return new Conversations({
+    ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, sessions, background, log, now },
+  });
+}
+
+/** Shows people whether a connection works, after a call to the service. @param error null if the call succeeded */
+export function reportCall({ integrations, log }: ConversationParts, tenantId: string, name: string, error: unknown): void {
+  if (error === null) {
+    void integrations.worked(tenantId, name);
+  } else if (error instanceof RejectedError) {
+    log.warn({ tenantId, integration: name, error }, "a service has rejected a message");
+  } else if (error instanceof StorageError) {
+    // A fault of the gateway, about which the people of a tenant can do nothing.
+    log.warn({ tenantId, integration: name, error }, "storing the state of a conversation failed");
+  } else {
+    void integrations.failed(tenantId, name, error instanceof Error ? error.message : "The service does not answer.");
+  }
+}

@@ -1,0 +1,42 @@
+import type { Member } from "../../../core/request/membership.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { Person } from "./channel.ts";
+
+/** Finds the members of a tenant who write in threads of other services. */
+export class Participants {
+  readonly #storage: Pick<Storage, "query">;
+  readonly #members: Pick<MemberDirectory, "current" | "read">;
+  readonly #tenantId: string;
+  readonly #strangers: string | null;
+
+  /** @param strangers member with whose permissions people act who are no members; null if they are refused */
+  constructor(
+    { storage, members }: { storage: Pick<Storage, "query">; members: Pick<MemberDirectory, "current" | "read"> },
+    tenantId: string,
+    strangers: string | null,
+  ) {
+    this.#storage = storage;
+    this.#members = members;
+    this.#tenantId = tenantId;
+    this.#strangers = strangers;
+  }
+
+  /** Returns the member who a person is, or acts for; null if they are refused. An address that several members have proves nothing. */
+  async memberFor({ email }: Person): Promise<Member | null> {
+    const found = email === null ? [] : await this.#withEmail(email);
+    const userId = found.length === 1 ? found[0] : this.#strangers;
+    return userId === null || userId === undefined ? null : this.#members.current(this.#tenantId, userId);
+  }
+
+  /** Returns the name by which people know a member; the ID if the member has no address. */
+  async nameOf(userId: string): Promise<string> {
+    return (await this.#members.read(this.#tenantId, userId))?.email || userId;
+  }
+
+  async #withEmail(email: string): Promise<string[]> {
+    const sql = "SELECT user_id FROM members WHERE removed = 0 AND lower(email) = lower(?) LIMIT 2";
+    const registry = { kind: "registry", tenantId: this.#tenantId } as const;
+    return (await this.#storage.query<{ user_id: string }>(registry, sql, [email])).map(({ user_id: userId }) => userId);
+  }
+}

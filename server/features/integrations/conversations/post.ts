@@ -1,0 +1,32 @@
+import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
+
+/** An answer to a question or permission request that people can choose. */
+export interface Choice {
+  readonly label: string;
+  /** `allow` lets the agent do something, `reject` does not. */
+  readonly effect: "allow" | "reject" | "none";
+  readonly answer: RequestAnswer;
+}
+
+/** A question or permission request of the agent. */
+export interface RequestPost {
+  readonly kind: "request";
+  readonly requestId: string;
+  readonly title: string;
+  /** Everything that the agent will do, word for word; empty for a question. */
+  readonly details: string;
+  readonly choices: readonly Choice[];
+  /** Whether the next message in the thread is the answer. */
+  readonly isTyped: boolean;
+  /** Null while the request is open. */
+  readonly outcome: { readonly text: string; readonly userId: string } | null;
+}
+
+/** A message of the gateway in a thread. */
+export type Post =
+  /** A prompt that was sent elsewhere. */
+  | { readonly kind: "prompt"; readonly userId: string; readonly text: string }
+  /** A part of the agent's answer, in Markdown. `activity` is the title of the tool that runs. */
+  | { readonly kind: "answer"; readonly markdown: string; readonly isComplete: boolean; readonly activity: string | null }
+  | { readonly kind: "note"; readonly text: string }
+  | RequestPost;

@@ -1,0 +1,135 @@
+import type { PermissionRequested, QuestionRequested, ToolContent } from "../../../../generated/gateway/types.ts";
+import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import type { Choice, RequestPost } from "./post.ts";
+
+/** A question or permission request as the log has it. */
+export type AskedRequest = Pick<QuestionRequested, "type" | "requestId" | "question" | "fields" | "options"> | PermissionRequest;
+
+type PermissionRequest = Pick<PermissionRequested, "type" | "requestId" | "title" | "kind" | "input" | "content" | "options">;
+
+/** Name of the answer to a question with neither options nor fields. */
+const TEXT_FIELD = "answer";
+const DISMISS: Choice = { label: "Dismiss", effect: "none", answer: { dismissed: true } };
+
+/** Characters that are not seen or change the order of others, except line ends, tabs, and those within emoji. */
+const UNSEEN =
+  /(?!\r\n)(?!(?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}\ufe0f])\u200d)[[\p{Cc}\p{Cf}\p{DI}\u2028\u2029]--[\n\t\ufe0e\ufe0f]]/gv;
+
+/** Presents a request of the agent. Pure. */
+export function requestPost(request: AskedRequest): RequestPost {
+  const { requestId } = request;
+  if (request.type === "permission_requested") {
+    const choices = request.options.map(
+      ({ optionId, name, kind }): Choice => ({
+        label: name,
+        effect: kind.startsWith("allow") ? "allow" : "reject",
+        answer: { optionId, dismissed: false },
+      }),
+    );
+    const canReject = choices.some(({ effect }) => effect === "reject");
+    const title = visible(request.title);
+    const details = visible(detailsOf(request));
+    return {
+      kind: "request",
+      requestId,
+      title,
+      details: details === title ? "" : details,
+      choices: canReject ? choices : [...choices, { label: "Reject", effect: "reject", answer: { dismissed: true } }],
+      isTyped: false,
+      outcome: null,
+    };
+  }
+  const choices = choicesOf(request);
+  const isTyped = typedField(request) !== null;
+  return {
+    kind: "request",
+    requestId,
+    title: request.question,
+    details: "",
+    choices: [...choices, DISMISS],
+    isTyped,
+    outcome: null,
+  };
+}
+
+/** Returns the answer that a message gives to a question; null if the question cannot be answered by a message. Pure. */
+export function typedAnswer(request: AskedRequest, text: string): RequestAnswer | null {
+  if (request.type !== "question_requested") return null;
+  const choice = choicesOf(request).find(({ label }) => label.toLowerCase() === text.trim().toLowerCase());
+  if (choice !== undefined) return choice.answer;
+  const field = typedField(request);
+  if (field === null) return null;
+  const value = field.isNumber ? Number(text.trim().replace(",", ".")) : text;
+  return Number.isNaN(value) ? null : { answers: { [field.name]: value }, dismissed: false };
+}
+
+/** Returns the answers to choose from: the options, or the values of the only field. */
+function choicesOf({ options, fields }: Pick<QuestionRequested, "options" | "fields">): Choice[] {
+  if (options !== undefined && options.length > 0) {
+    return options.map(({ optionId, name }) => ({ label: name, effect: "none", answer: { optionId, dismissed: false } }));
+  }
+  const [name, schema] = onlyField(fields) ?? [];
+  if (name === undefined || schema === undefined) return [];
+  const choice = (label: string, value: unknown): Choice => ({
+    label,
+    effect: "none",
+    answer: { answers: { [name]: value }, dismissed: false },
+  });
+  if (schema["type"] === "boolean") return [choice("Yes", true), choice("No", false)];
+  return valuesOf(schema).map(([label, value]) => choice(label, value));
+}
+
+/** The field that a typed text answers; null if there is none. */
+function typedField({ options, fields }: Pick<QuestionRequested, "options" | "fields">): { name: string; isNumber: boolean } | null {
+  if (options !== undefined && options.length > 0) return null;
+  if (fields === undefined) return { name: TEXT_FIELD, isNumber: false };
+  const [name, schema] = onlyField(fields) ?? [];
+  if (name === undefined || schema === undefined || valuesOf(schema).length > 0) return null;
+  const { type = "string" } = schema;
+  const isNumber = type === "number" || type === "integer";
+  return type === "string" || isNumber ? { name, isNumber } : null;
+}
+
+function onlyField(fields: QuestionRequested["fields"]): [string, Readonly<Record<string, unknown>>] | null {
+  const properties = Object.entries(isRecord(fields?.["properties"]) ? fields["properties"] : {});
+  const [field] = properties;
+  return properties.length === 1 && field !== undefined && isRecord(field[1]) ? [field[0], field[1]] : null;
+}
+
+function valuesOf({ enum: values, oneOf }: Readonly<Record<string, unknown>>): [label: string, value: unknown][] {
+  if (Array.isArray(values)) return values.map((value) => [String(value), value]);
+  if (!Array.isArray(oneOf)) return [];
+  return oneOf.filter(isRecord).map((item) => [String(item["title"] ?? item["const"]), item["const"]]);
+}
+
+/** Everything that a tool call will do. The diffs of an edit are complete without its input. */
+function detailsOf({ title, kind, input, content = [] }: PermissionRequest): string {
+  const diffs = content.filter(({ type }) => type === "diff");
+  const isDiff = kind === "edit" && diffs.length > 0;
+  const parts = [isDiff ? "" : textOf(input), ...(input === undefined ? content : diffs).map(contentText)];
+  return parts.filter((part) => part !== "").join("\n\n") || title;
+}
+
+function textOf(input: unknown): string {
+  if (input === undefined || input === null) return "";
+  if (typeof input === "string") return input;
+  if (!isRecord(input)) return JSON.stringify(input, null, 2);
+  const fields = Object.entries(input);
+  const [only] = fields;
+  if (fields.length === 1 && typeof only?.[1] === "string") return only[1];
+  return fields.map(([name, value]) => `${name}: ${typeof value === "string" ? value : JSON.stringify(value, null, 2)}`).join("\n");
+}
+
+function contentText(content: ToolContent): string {
+  if (content.type === "text") return content.text;
+  if (content.type === "terminal") return "";
+  const lines = (text: string | null, sign: string) =>
+    text === null || text === "" ? [] : text.split("\n").map((line) => `${sign} ${line}`);
+  return [content.path, ...lines(content.oldText, "-"), ...lines(content.newText, "+")].join("\n");
+}
+
+/** Marks characters that would not be seen, so that what is read is what runs. */
+function visible(text: string): string {
+  return text.replace(UNSEEN, (character) => `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}]`);
+}

@@ -1,0 +1,58 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+
+/** Answer of a service to a request. */
+export interface ServiceResponse {
+  readonly status: number;
+  readonly headers: Headers;
+  /** Undefined if the body is not JSON. */
+  readonly body: unknown;
+}
+
+export interface ServiceApiOptions {
+  readonly fetch: typeof fetch;
+  /** Ends all requests that wait. */
+  readonly signal: AbortSignal;
+  /** Returns how long to wait before any further request, in ms, because the service has refused one; null if it has not. */
+  readonly waitOf: (response: ServiceResponse) => number | null;
+}
+
+/** Longest wait that a service can ask for, in ms. */
+const LONGEST_WAIT_MS = 60 * 60_000;
+
+/** Sends JSON to the API of a service, and waits as long as the service asks for if there are too many requests. */
+export class ServiceApi {
+  readonly #options: ServiceApiOptions;
+  #freeAt = 0;
+
+  constructor(options: ServiceApiOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Sends a request, again after each refusal because of its rate. Other failures are not repeated: the service may have acted.
+   *
+   * @throws Error if there is no response
+   */
+  async post(url: string, headers: Readonly<Record<string, string>>, body: unknown): Promise<ServiceResponse> {
+    const { signal, waitOf } = this.#options;
+    const content = typeof body === "string" ? body : JSON.stringify(body);
+    for (;;) {
+      for (let waitMs = this.#freeAt - performance.now(); waitMs > 0; waitMs = this.#freeAt - performance.now()) {
+        await delay(waitMs, undefined, { signal });
+      }
+      const response = await this.#options.fetch(url, { method: "POST", headers, body: content, signal });
+      const answer = { status: response.status, headers: response.headers, body: parsedJson(await response.text()) };
+      const waitMs = waitOf(answer);
+      if (waitMs === null) return answer;
+      this.#freeAt = performance.now() + Math.min(waitMs, LONGEST_WAIT_MS);
+    }
+  }
+}
+
+/** Returns the wait that a response with status 429 asks for, in ms; null for other responses. */
+export function retryAfterOf({ status, headers }: Pick<ServiceResponse, "status" | "headers">): number | null {
+  if (status !== 429) return null;
+  const seconds = Number(headers.get("retry-after") ?? "1");
+  return Number.isFinite(seconds) ? Math.max(seconds, 0.1) * 1000 : 1000;
+}

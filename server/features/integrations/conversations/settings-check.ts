@@ -1,0 +1,68 @@
+import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
+import { requirePermission } from "../../../core/request/authorize.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import type { Membership } from "../../../core/request/membership.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { IntegrationSettings } from "../integration.ts";
+
+export interface SettingsCheckOptions {
+  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly members: Pick<MemberDirectory, "read" | "membership">;
+  readonly platform: PlatformDatabase;
+  readonly storage: Pick<Storage, "query">;
+}
+
+/** Checks the settings of services in which people talk to agents. */
+export class SettingsCheck {
+  readonly #options: SettingsCheckOptions;
+
+  constructor(options: SettingsCheckOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Checks the agent and the member for whom strangers act. Nobody can lend permissions that they lack.
+   *
+   * @throws GatewayError INVALID_MESSAGE, FORBIDDEN
+   */
+  async check({ agentType, strangers }: IntegrationSettings, caller: Membership): Promise<void> {
+    const { catalogue, members } = this.#options;
+    if (agentType !== undefined) {
+      try {
+        catalogue.check(agentType);
+      } catch (error) {
+        if (!(error instanceof GatewayError)) throw error;
+        throw invalidField("/agentType", "must be an agent of the catalogue", error.message);
+      }
+    }
+    if (strangers === undefined) return;
+    const row = await members.read(caller.tenantId, strangers);
+    if (row === undefined || row.removed === 1) throw invalidField("/strangers", "must be the user ID of a member");
+    const member = await members.membership({ tenantId: caller.tenantId, userId: strangers, email: "", expiresAt: null });
+    for (const permission of member.grant.permissions) requirePermission(caller, permission);
+  }
+
+  /**
+   * Makes sure that an account of a service, such as a workspace, belongs to one tenant only.
+   *
+   * @param url URL of the service's API. Other installations have accounts of their own, with any ID
+   * @param accountId ID with which the name of the account ends that the integration returns from `check`
+   * @throws GatewayError CONFLICT if another tenant has connected it
+   */
+  async claim(tenantId: string, service: string, url: string, accountId: string): Promise<void> {
+    const { platform, storage } = this.#options;
+    const name = `account of ${service} at ${new URL(url).host}: ${accountId}`;
+    const add = { sql: "INSERT OR IGNORE INTO facts (name, value) VALUES (?, ?)", params: [name, tenantId] };
+    await platform.transact([add]);
+    const [fact] = await platform.query<{ value: string }>("SELECT value FROM facts WHERE name = ?", [name]);
+    const owner = fact?.value ?? tenantId;
+    if (owner === tenantId) return;
+    const sql = "SELECT 1 FROM integrations WHERE name = ? AND account LIKE ?";
+    const used = await storage.query({ kind: "registry", tenantId: owner }, sql, [service, `%(${accountId})`]);
+    if (used.length > 0)
+      throw new GatewayError("CONFLICT", "Another tenant of this gateway has connected this workspace. Disconnect it there first.");
+    await platform.transact([{ sql: "UPDATE facts SET value = ? WHERE name = ? AND value = ?", params: [tenantId, name, owner] }]);
+  }
+}

@@ -1,0 +1,156 @@
+import type { DurableEvent } from "../../../../generated/gateway/types.ts";
+import type { Post, RequestPost } from "./post.ts";
+import { requestPost } from "./request-post.ts";
+
+/** Progress of the conversation, for services that show a state. */
+export type Progress = "idle" | "working" | "waiting" | "done" | "failed";
+
+interface OpenTurn {
+  readonly turnId: string;
+  /** Number of the part of the answer that grows. */
+  part: number;
+}
+
+const NO_ANSWER = "The agent finished without writing an answer.";
+const STOP_NOTES: Readonly<Record<string, string>> = {
+  max_tokens: "The answer is incomplete: the agent reached its token limit.",
+  max_turn_requests: "The agent stopped: it reached its limit of requests in one turn.",
+  refusal: "The agent refused to continue.",
+};
+
+/**
+ * The posts that a thread has to show for the log of a session. A post that changes is replaced by another object under the same key, so that
+ * comparing objects tells what has changed. The same events always lead to the same posts and keys.
+ */
+export class ThreadPosts {
+  readonly #isFromThread: (clientTurnId: string | undefined) => boolean;
+  readonly #posts = new Map<string, Post>();
+  readonly #requests = new Map<string, string>();
+  #turn: OpenTurn | null = null;
+  #progress: Progress = "idle";
+
+  /** @param isFromThread whether the prompt with this ID was written in the thread, which therefore shows it already */
+  constructor(isFromThread: (clientTurnId: string | undefined) => boolean) {
+    this.#isFromThread = isFromThread;
+  }
+
+  /** The posts by key, in the order in which they appear. */
+  get posts(): ReadonlyMap<string, Post> {
+    return this.#posts;
+  }
+
+  get progress(): Progress {
+    return this.#progress;
+  }
+
+  /** Whether no turn is open. */
+  get isSettled(): boolean {
+    return this.#turn === null;
+  }
+
+  /** Drops all posts. Call it when they are delivered and no turn is open. */
+  clear(): void {
+    this.#posts.clear();
+    this.#requests.clear();
+  }
+
+  apply(event: DurableEvent): void {
+    switch (event.type) {
+      case "turn_started": {
+        if (event.withdrawn === true) return;
+        const { turnId, text, userId, startedBy, clientTurnId } = event;
+        this.#turn = { turnId, part: 0 };
+        this.#progress = "working";
+        if (startedBy !== "agent" && !this.#isFromThread(clientTurnId))
+          this.#posts.set(`${turnId}/prompt`, { kind: "prompt", userId, text });
+        if (startedBy !== "agent") this.#setAnswer(this.#turn, "", null);
+        return;
+      }
+      case "text_delta":
+        if (this.#turn !== null) this.#setAnswer(this.#turn, this.#textOf(this.#turn) + event.text, null);
+        return;
+      case "tool_call_start":
+      case "tool_call":
+        if (this.#turn !== null) this.#showActivity(this.#turn, ("title" in event ? event.title : undefined) ?? event.toolName);
+        return;
+      case "question_requested":
+      case "permission_requested":
+        this.#ask(event.requestId, requestPost(event));
+        return;
+      case "question_answered": {
+        const { requestId, userId, dismissed, answers } = event;
+        this.#resolve(requestId, userId, dismissed ? "Dismissed" : answerText(answers), answers?.["optionId"]);
+        return;
+      }
+      case "approval_resolved":
+        this.#resolve(event.requestId, event.userId, event.approved ? "Allowed" : "Rejected", event.optionId);
+        return;
+      case "turn_complete":
+        this.#end(event.turnId, STOP_NOTES[event.stopReason] ?? null, event.stopReason === "end_turn" ? "done" : "failed");
+        return;
+      case "turn_stopped":
+        if (event.withdrawn !== true) this.#end(event.turnId, "Stopped.", "done");
+        return;
+      case "turn_error":
+        this.#end(event.turnId, `The turn failed: ${event.message}`, "failed");
+        return;
+    }
+  }
+
+  #textOf({ turnId, part }: OpenTurn): string {
+    const post = this.#posts.get(`${turnId}/${part}`);
+    return post?.kind === "answer" ? post.markdown : "";
+  }
+
+  #setAnswer({ turnId, part }: OpenTurn, markdown: string, activity: string | null, isComplete = false): void {
+    this.#posts.set(`${turnId}/${part}`, { kind: "answer", markdown, activity, isComplete });
+  }
+
+  #showActivity(turn: OpenTurn, activity: string): void {
+    if (this.#posts.has(`${turn.turnId}/${turn.part}`)) this.#setAnswer(turn, this.#textOf(turn), activity);
+  }
+
+  /** Adds a request. Text that follows goes below it. An answer without text stays the place of the text to come. */
+  #ask(requestId: string, post: RequestPost): void {
+    const turn = this.#turn;
+    if (turn === null) return;
+    const text = this.#textOf(turn);
+    if (text.trim() !== "") {
+      this.#setAnswer(turn, text, null, true);
+      turn.part++;
+    }
+    const key = `${turn.turnId}/request/${this.#requests.size}`;
+    this.#requests.set(requestId, key);
+    this.#posts.set(key, post);
+    this.#progress = "waiting";
+  }
+
+  #resolve(requestId: string, userId: string, text: string, optionId: unknown): void {
+    const key = this.#requests.get(requestId) ?? "";
+    const post = this.#posts.get(key);
+    if (post?.kind !== "request") return;
+    const chosen = post.choices.find(({ answer }) => optionId !== undefined && answer.optionId === optionId);
+    this.#posts.set(key, { ...post, outcome: { userId, text: chosen?.label ?? text } });
+    const isWaiting = [...this.#posts.values()].some((other) => other.kind === "request" && other.outcome === null);
+    if (!isWaiting && this.#turn !== null) this.#progress = "working";
+  }
+
+  #end(turnId: string, note: string | null, progress: Progress): void {
+    const turn = this.#turn;
+    if (turn?.turnId !== turnId) return;
+    const text = this.#textOf(turn);
+    const isShown = this.#posts.has(`${turnId}/${turn.part}`);
+    // A note takes the place of an answer without text.
+    if (text.trim() !== "") this.#setAnswer(turn, text, null, true);
+    else if (isShown) this.#posts.set(`${turnId}/${turn.part}`, { kind: "note", text: note ?? NO_ANSWER });
+    if (note !== null && (text.trim() !== "" || !isShown)) this.#posts.set(`${turnId}/note`, { kind: "note", text: note });
+    this.#turn = null;
+    this.#progress = progress;
+  }
+}
+
+function answerText(answers: Readonly<Record<string, unknown>> | undefined): string {
+  return Object.values(answers ?? {})
+    .map((value) => (typeof value === "string" ? value : JSON.stringify(value)))
+    .join(", ");
+}

@@ -1,0 +1,218 @@
+import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machines.ts";
+import type {
+  Checkout,
+  GithubPullRequest,
+  NewSessionPullRequest,
+  RepositoryReference,
+  SessionRepository,
+} from "../../../../generated/gateway/types.ts";
+import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
+import { readHead } from "./checkout.ts";
+import { cloneUrl, gitEnvironment, gitHostOf, type Repository } from "./git-address.ts";
+import type { GithubIntegration } from "./github-integration.ts";
+import { pullRequestOf } from "./github-views.ts";
+import { push } from "./push.ts";
+import { RepositoryClones, type RepositoryClonesOptions } from "./repository-clones.ts";
+import { GitError } from "./run-git.ts";
+import { defaultBranchOf, isUsableBranch, type SessionBranches } from "./session-branches.ts";
+
+export interface GithubRepositoriesOptions extends RepositoryClonesOptions {
+  readonly github: Pick<GithubIntegration, "ask" | "access">;
+  readonly branches: Pick<SessionBranches, "has">;
+  /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
+  readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
+}
+
+/** A commit in the workspace of a session. */
+interface PushSource extends SessionKey {
+  readonly repository: Repository;
+  readonly commit: string;
+  readonly signal: AbortSignal;
+}
+
+/** Clones the repositories of sessions, and gives their agents access to them. */
+export class GithubRepositories implements SessionRepositories {
+  readonly #options: GithubRepositoriesOptions;
+  readonly #clones: RepositoryClones;
+
+  constructor(options: GithubRepositoriesOptions) {
+    this.#options = options;
+    this.#clones = new RepositoryClones(options);
+  }
+
+  async find(tenantId: string, { owner, name, ref }: RepositoryReference): Promise<SessionRepository> {
+    const { github } = this.#options;
+    const found = await github.ask(tenantId, (octokit) => octokit.rest.repos.get({ owner, repo: name })).catch(inField("/repository"));
+    // A repository that was renamed is found under its old name, too.
+    const repository = { owner: found.owner.login, name: found.name };
+    if (ref !== undefined && ref !== found.default_branch) await this.#checkRef(tenantId, repository.owner, repository.name, ref);
+    return { ...repository, ref: ref ?? found.default_branch, state: "cloning" };
+  }
+
+  begin(tenantId: string, sessionId: string): void {
+    void this.#clones.run(tenantId, sessionId);
+  }
+
+  end(sessionId: string): Promise<void> {
+    return this.#clones.end(sessionId);
+  }
+
+  /** Whether the repository of a session is being cloned, or waits for that. */
+  isCloning(sessionId: string): boolean {
+    return this.#clones.has(sessionId);
+  }
+
+  /** Clones the repository of a session of this gateway, if that has begun and not ended. */
+  continueClone(tenantId: string, { id, repository }: Readonly<SessionRecord>): void {
+    if (repository?.state === "cloning") this.begin(tenantId, id);
+  }
+
+  /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
+  async resume(tenantId: string): Promise<void> {
+    const { proxy, storage, continueOnOwner, warn } = this.#options;
+    const sql = `
+      SELECT id, repository FROM sessions
+      WHERE repository ->> 'state' = 'cloning' OR (repository IS NOT NULL AND status IN (SELECT value FROM json_each(?)))`;
+    try {
+      const live = JSON.stringify([...LIVE_SESSION_STATUS]);
+      const rows = await storage.query<{ id: string; repository: string }>({ kind: "registry", tenantId }, sql, [live]);
+      for (const { id, repository } of rows) {
+        const { state, ...name } = JSON.parse(repository) as SessionRepository;
+        if (state !== "cloning") {
+          if (proxy.serves(tenantId, id)) await proxy.open(tenantId, id, name);
+        } else if (continueOnOwner === undefined) this.begin(tenantId, id);
+        else continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) => warn(tenantId, id, "continuing a clone failed", error));
+      }
+    } catch (error) {
+      warn(tenantId, "", "continuing with repositories failed", error);
+    }
+  }
+
+  /** Gives an agent that starts access to the repository of its session, once that is in the workspace. */
+  async provide({ tenantId, session, filesPlaced, signal }: StartingSession): Promise<Partial<AgentProvisions>> {
+    const { github, proxy } = this.#options;
+    if (session.repository === null) return {};
+    if (session.repository.state !== "ready") {
+      const failure = await Promise.race([this.#clones.run(tenantId, session.id), aborted(signal)]);
+      if (failure !== null) throw unavailable(failure);
+      await filesPlaced("");
+    }
+    try {
+      const { url, key } = await proxy.open(tenantId, session.id, session.repository);
+      return { environment: gitEnvironment(url, gitHostOf(await github.access(tenantId)), session.repository), secrets: [key] };
+    } catch (error) {
+      // Agents can work on without GitHub.
+      if (error instanceof GatewayError) return {};
+      throw error;
+    }
+  }
+
+  /** Returns the state of the repository in a workspace. @throws GatewayError NOT_FOUND */
+  async checkout({ id, repository }: Readonly<SessionRecord>): Promise<Checkout> {
+    if (repository === null) throw new GatewayError("NOT_FOUND", "The session began without a repository.");
+    const { owner, name, ref } = repository;
+    const head = await readHead(this.#options.storage.layout.workspace(id));
+    const [branch, commit] = [head?.branch ?? null, head?.commit ?? null];
+    return { owner, name, ref, ...(branch === null ? {} : { branch }), ...(commit === null ? {} : { commit }) };
+  }
+
+  /**
+   * Pushes the latest commit of a workspace, and creates a pull request for it. The commit goes to the branch that is checked out if that
+   * is new at GitHub or the session has created it, and otherwise to the branch that is named after the session.
+   *
+   * @throws GatewayError INVALID_STATE if there is nothing to push; errors of GitHub
+   */
+  async createPullRequest(
+    tenantId: string,
+    session: Readonly<SessionRecord>,
+    { base: wanted, ...about }: NewSessionPullRequest,
+    signal: AbortSignal,
+  ): Promise<GithubPullRequest> {
+    const { owner, name, ref, branch, commit } = await this.checkout(session);
+    if (session.archived) throw new GatewayError("INVALID_STATE", "The session is archived.");
+    if (commit === undefined)
+      throw new GatewayError("INVALID_STATE", "The workspace has no commit yet. Ask the agent to commit its changes.");
+    const base = wanted ?? ref;
+    let head = defaultBranchOf(session.id);
+    if (base === head) throw invalidField("/base", "must not be the branch of the session");
+    const source = { tenantId, sessionId: session.id, repository: { owner, name }, commit, signal };
+    const isCandidate = branch !== undefined && branch !== ref && branch !== base && isUsableBranch(branch);
+    if (isCandidate && (await this.#push(source, branch, !(await this.#isOwnBranch(source, branch))))) head = branch;
+    else await this.#push(source, head, false);
+    const { github } = this.#options;
+    return pullRequestOf(await github.ask(tenantId, (octokit) => octokit.rest.pulls.create({ owner, repo: name, head, base, ...about })));
+  }
+
+  /** Stops all clones. They continue after the next start. */
+  async close(): Promise<void> {
+    await this.#clones.close();
+    await this.#options.proxy.close();
+  }
+
+  /** Whether a session has created a branch. The first branch of an empty repository becomes its default, and belongs to everybody. */
+  async #isOwnBranch({ tenantId, sessionId, repository: { owner, name } }: PushSource, branch: string): Promise<boolean> {
+    const { github, branches } = this.#options;
+    if (!(await branches.has(sessionId, branch))) return false;
+    return (await github.ask(tenantId, (octokit) => octokit.rest.repos.get({ owner, repo: name }))).default_branch !== branch;
+  }
+
+  /** Pushes through the proxy. See `push`. */
+  async #push({ tenantId, sessionId, repository, commit, signal }: PushSource, branch: string, onlyNew: boolean): Promise<boolean> {
+    const { github, proxy, storage } = this.#options;
+    const host = gitHostOf(await github.access(tenantId));
+    const { url: proxyUrl } = await proxy.open(tenantId, sessionId, repository);
+    try {
+      return await push({
+        workspace: storage.layout.workspace(sessionId),
+        temporary: storage.layout.session(sessionId),
+        url: cloneUrl(host, repository),
+        environment: gitEnvironment(proxyUrl, host, repository),
+        commit,
+        branch,
+        onlyNew,
+        signal,
+      });
+    } catch (error) {
+      if (error instanceof GitError) throw new GatewayError("INVALID_STATE", error.message);
+      if (error instanceof GatewayError) throw new GatewayError(error.code, error.message.replaceAll(proxyUrl, host));
+      throw error;
+    }
+  }
+
+  async #checkRef(tenantId: string, owner: string, repo: string, ref: string): Promise<void> {
+    const matching = (kind: string) =>
+      this.#options.github.ask(tenantId, (octokit) => octokit.rest.git.listMatchingRefs({ owner, repo, ref: `${kind}/${ref}` }));
+    for (const kind of ["heads", "tags"]) {
+      if ((await matching(kind)).some((found) => found.ref === `refs/${kind}/${ref}`)) return;
+    }
+    throw new GatewayError("NOT_FOUND", `${owner}/${repo} has no branch or tag ${ref}.`, {
+      details: [{ path: "/repository/ref", message: "must be a branch or tag of the repository" }],
+    });
+  }
+}
+
+function unavailable(message: string): AgentError {
+  return new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+}
+
+function aborted(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) => {
+    const stop = () => reject(unavailable("The agent did not start in time: its repository is still being cloned."));
+    if (signal.aborted) stop();
+    else signal.addEventListener("abort", stop, { once: true });
+  });
+}
+
+/** Returns a handler that names the field of the request in a `NOT_FOUND`. */
+function inField(path: string): (error: unknown) => never {
+  return (error) => {
+    if (!(error instanceof GatewayError) || error.code !== "NOT_FOUND") throw error;
+    const details = [{ path, message: "must be a repository that the token has access to" }];
+    throw new GatewayError("NOT_FOUND", "GitHub has no such repository, or the tenant's token has no access to it.", { details });
+  };
+}

@@ -1,0 +1,199 @@
+import { randomUUID } from "node:crypto";
+import { access, mkdir, readdir, rename, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { type BulkheadPolicy, bulkhead } from "cockatiel";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { SessionRepository } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { whenNotHeld } from "../../../core/util/work-guard.ts";
+import { moveToWorkspace } from "../../../files/workspace/workspace.ts";
+import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { clone } from "./clone.ts";
+import { cloneUrl, gitEnvironment, gitHostOf } from "./git-address.ts";
+import type { GitProxy } from "./git-proxy.ts";
+import type { GithubIntegration } from "./github-integration.ts";
+import { GitError } from "./run-git.ts";
+
+export interface RepositoryClonesOptions {
+  readonly github: Pick<GithubIntegration, "access">;
+  readonly proxy: GitProxy;
+  readonly storage: Storage;
+  /** Returns the record of a session. @throws GatewayError SESSION_NOT_FOUND */
+  readonly recordOf: (tenantId: string, sessionId: string) => Promise<SessionRecord>;
+  /** Stores the state of a session's repository, and tells the tenant. */
+  readonly changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+interface RunningClone {
+  readonly stop: AbortController;
+  /** Resolves with the reason if cloning has failed, else with null. */
+  readonly done: Promise<string | null>;
+}
+
+/** Maximum number of clones of a tenant that run at a time. */
+const CLONES_AT_ONCE = 4;
+/** Steps of the progress that people see, in percent. */
+const STEP = 5;
+/** Beginning of the names of folders with incomplete clones, beside the workspace. */
+const INCOMPLETE = "clone-";
+const CANCELLED = "Cloning the repository was cancelled.";
+
+/** Clones the repositories of sessions into their workspaces, and reports the progress. */
+export class RepositoryClones {
+  readonly #options: RepositoryClonesOptions;
+  readonly #running = new Map<string, RunningClone>();
+  /** By tenant, so that a slow server delays nobody else. */
+  readonly #queues = new Map<string, BulkheadPolicy>();
+  #isClosing = false;
+
+  constructor(options: RepositoryClonesOptions) {
+    this.#options = options;
+  }
+
+  /** Whether the repository of a session is being cloned, or waits for that. */
+  has(sessionId: string): boolean {
+    return this.#running.has(sessionId);
+  }
+
+  /** Stops the clone of a session, and ends its access to the repository. */
+  async end(sessionId: string): Promise<void> {
+    this.#options.proxy.end(sessionId);
+    const running = this.#running.get(sessionId);
+    running?.stop.abort();
+    await running?.done;
+  }
+
+  /** Stops all clones, and begins no further ones. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    await Promise.all([...this.#running.keys()].map((sessionId) => this.end(sessionId)));
+  }
+
+  /** Clones the repository of a session, unless that is running already. Resolves like `RunningClone.done`, and never rejects. */
+  run(tenantId: string, sessionId: string): Promise<string | null> {
+    const running = this.#running.get(sessionId);
+    if (running !== undefined) return running.done;
+    if (this.#isClosing) return Promise.resolve(CANCELLED);
+    const stop = new AbortController();
+    const done = this.#queueOf(tenantId)
+      .execute(({ signal }) => this.#cloneAndTell(tenantId, sessionId, signal), stop.signal)
+      // Only a clone that was stopped while it waited.
+      .catch(() => CANCELLED)
+      .finally(() => this.#running.delete(sessionId));
+    this.#running.set(sessionId, { stop, done });
+    return done;
+  }
+
+  #queueOf(tenantId: string): BulkheadPolicy {
+    const queue = this.#queues.get(tenantId) ?? bulkhead(CLONES_AT_ONCE, Number.POSITIVE_INFINITY);
+    this.#queues.set(tenantId, queue);
+    return queue;
+  }
+
+  async #cloneAndTell(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
+    const { recordOf, changed, warn } = this.#options;
+    try {
+      const { repository, createdBy } = await recordOf(tenantId, sessionId);
+      if (repository === null) return null;
+      const { owner, name, ref } = repository;
+      const cloning = { owner, name, ref, state: "cloning" } as const;
+      if (repository.state !== "cloning") await changed(tenantId, sessionId, cloning);
+      let shown = 0;
+      const onProgress = (progress: number) => {
+        if (progress < shown + STEP) return;
+        shown = progress;
+        changed(tenantId, sessionId, { ...cloning, progress }).catch((error: unknown) => {
+          if (!signal.aborted) warn(tenantId, sessionId, "reporting the progress of a clone failed", error);
+        });
+      };
+      const failure = await this.#cloneInto(tenantId, sessionId, cloning, createdBy, signal, onProgress).then(() => null, reasonOf);
+      // A session that is deleted has no state, and one that the gateway interrupts continues after its restart.
+      if (signal.aborted) return CANCELLED;
+      await changed(tenantId, sessionId, {
+        owner,
+        name,
+        ref,
+        ...(failure === null ? { state: "ready" } : { state: "failed", message: failure }),
+      });
+      return failure;
+    } catch (error) {
+      warn(tenantId, sessionId, "cloning a repository failed", error);
+      return "The repository could not be cloned. The gateway's log has the reason.";
+    }
+  }
+
+  async #cloneInto(
+    tenantId: string,
+    sessionId: string,
+    repository: SessionRepository,
+    createdBy: string,
+    signal: AbortSignal,
+    onProgress: (percent: number) => void,
+  ): Promise<void> {
+    const { github, proxy, storage } = this.#options;
+    const session = storage.layout.session(sessionId);
+    const workspace = storage.layout.workspace(sessionId);
+    await mkdir(workspace, { recursive: true });
+    await removeIncomplete(session);
+    if (await exists(join(workspace, ".git"))) return;
+    const host = gitHostOf(await github.access(tenantId));
+    const { url: proxyUrl } = await proxy.open(tenantId, sessionId, repository);
+    const folder = join(session, `${INCOMPLETE}${randomUUID()}`);
+    try {
+      await clone({
+        url: cloneUrl(host, repository),
+        environment: gitEnvironment(proxyUrl, host, repository),
+        ref: repository.ref,
+        author: await this.#authorOf(tenantId, createdBy),
+        folder,
+        maxBytes: LIMITS.cloneBytes,
+        timeoutMs: LIMITS.cloneTimeout,
+        signal,
+        onProgress,
+      });
+      await place(folder, workspace);
+    } catch (error) {
+      if (error instanceof GitError) throw new GitError(error.message.replaceAll(proxyUrl, host));
+      throw error;
+    } finally {
+      await removeIncomplete(session);
+    }
+  }
+
+  /** Returns the address by which the commits of a session name its creator. */
+  async #authorOf(tenantId: string, userId: string): Promise<string> {
+    const sql = "SELECT email FROM members WHERE user_id = ?";
+    const [member] = await this.#options.storage.query<{ email: string | null }>({ kind: "registry", tenantId }, sql, [userId]);
+    return member?.email || userId;
+  }
+}
+
+/** Moves a complete clone to the workspace at once, so that a gateway that is killed leaves no part of it there. */
+async function place(folder: string, workspace: string): Promise<void> {
+  await whenNotHeld();
+  try {
+    await rename(folder, workspace);
+  } catch (error) {
+    if (!["ENOTEMPTY", "EEXIST"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
+    // A fork has its files already. Against the clone, they are changes that are not committed.
+    await moveToWorkspace(workspace, ".git", join(folder, ".git"));
+  }
+}
+
+async function removeIncomplete(session: string): Promise<void> {
+  const names = ((await readdir(session).catch(nullIfMissing)) ?? []).filter((name) => name.startsWith(INCOMPLETE));
+  await Promise.all(names.map((name) => rm(join(session, name), { recursive: true, force: true, maxRetries: 5 })));
+}
+
+async function exists(path: string): Promise<boolean> {
+  return (await access(path).catch(nullIfMissing)) !== null;
+}
+
+/** Returns the reason of a failure that people may see. @throws any other error */
+function reasonOf(error: unknown): string {
+  if (error instanceof GitError || error instanceof GatewayError) return error.message;
+  throw error;
+}

@@ -1,0 +1,69 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { expect, test } from "vitest";
+import type { GithubPullRequest, Session } from "../../../../generated/gateway/types.ts";
+import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
+import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { GITHUB_TOKEN, MockGithub } from "../../../test/fixtures/mock-github.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { isUsableBranch } from "./session-branches.ts";
+
+const run = promisify(execFile);
+
+test("names that could mean another ref are not used for a branch", () => {
+  for (const name of ["refs/heads/main", "heads/main", "HEAD", "a:refs/heads/main", "*", "-f", "diminuendo/0123abcd"]) {
+    expect(isUsableBranch(name), name).toBe(false);
+  }
+  for (const name of ["fix/login", "größe", "diminuendo/logo"]) expect(isUsableBranch(name), name).toBe(true);
+});
+
+test("a pull request pushes to branches that its session has created, and to no others", async () => {
+  const github = await MockGithub.start();
+  await github.addRepository("acme", "website");
+  const remote = async (...args: string[]) => (await run("git", args, { cwd: github.pathOf("acme", "website") })).stdout.trim();
+  await remote("branch", "colleague", "main");
+  const first = await remote("rev-parse", "main");
+  const agents = new ScriptedAgents();
+  const gateway = await startTestGateway({ catalogue: agents.catalogue, config: { integrationNetworks: ["127.0.0.1"] } });
+  const post = async <Body>(path: string, body: object) =>
+    (await (await gateway.request("POST", `/api/v1${path}`, { body })).json()) as Body;
+  await gateway.request("PUT", "/api/v1/integrations/github", { body: { token: GITHUB_TOKEN, url: github.apiUrl } });
+
+  const open = async () => {
+    const { id } = await post<Session>("/sessions", { agentType: "scripted", repository: { owner: "acme", name: "website" } });
+    await post(`/sessions/${id}/turns`, { text: "go" });
+    (await agents.next()).complete();
+    const options = {
+      cwd: agents.context?.workspace,
+      env: { ...minimalEnvironment(process.env), ...agents.context?.provisions.environment },
+    };
+    const git = async (...args: string[]) => (await run("git", args, options)).stdout.trim();
+    /** Commits, and returns the branch of the pull request. */
+    const propose = async () => {
+      await git("commit", "--allow-empty", "-m", id);
+      const { head } = await post<GithubPullRequest>(`/sessions/${id}/pull-request`, { title: "Review" });
+      expect(await remote("rev-parse", `refs/heads/${head}`)).toBe(await git("rev-parse", "HEAD"));
+      return head;
+    };
+    return { id, git, propose, own: `diminuendo/${id.slice(0, 8)}` };
+  };
+
+  const { id, git, propose, own } = await open();
+  await git("checkout", "colleague");
+  expect(await propose()).toBe(own);
+  await git("checkout", "-b", "new");
+  expect([await propose(), await propose()]).toEqual(["new", "new"]);
+  await git("checkout", "-b", "pushed");
+  await git("push", "origin", "pushed");
+  expect(await propose()).toBe("pushed");
+  expect(await post(`/sessions/${id}/pull-request`, { title: "Review", base: own })).toMatchObject({ code: "INVALID_MESSAGE" });
+  Object.assign(github.lists.get("/user/repos")?.[0] ?? {}, { default_branch: "pushed" });
+  expect(await propose()).toBe(own);
+  Object.assign(github.lists.get("/user/repos")?.[0] ?? {}, { default_branch: "main" });
+
+  const other = await open();
+  await other.git("checkout", "new");
+  const before = await remote("rev-parse", "new");
+  expect(await other.propose()).toBe(other.own);
+  expect(await remote("rev-parse", "main", "colleague", "new")).toBe([first, first, before].join("\n"));
+});

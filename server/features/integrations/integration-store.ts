@@ -1,0 +1,137 @@
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
+import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { SqlValue } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Connection, IntegrationSettings } from "./integration.ts";
+
+/** A connection of a tenant to a service. */
+export interface StoredConnection {
+  readonly name: string;
+  readonly settings: IntegrationSettings;
+  /** Encrypted. */
+  readonly secrets: string;
+  readonly account: string;
+  readonly connectedBy: string;
+  /** Unix milliseconds. */
+  readonly connectedAt: number;
+  /** The latest failure; null if the connection has worked since. */
+  readonly failure: { readonly message: string; readonly at: number } | null;
+  /** At least the time of the change, so that a connection never has the version of an earlier one that was removed. */
+  readonly version: number;
+}
+
+interface Row extends Record<string, SqlValue> {
+  name: string;
+  settings: string;
+  secrets: string;
+  account: string;
+  connected_by: string;
+  connected_at: number;
+  failure: string | null;
+  failed_at: number | null;
+  version: number;
+}
+
+const TENANT_ID = new RegExp(SCALARS.TenantId.pattern);
+const WRITE = `
+  INSERT INTO integrations (name, settings, secrets, account, connected_by, connected_at, version) VALUES (?, ?, ?, ?, ?, ?, ?)
+  ON CONFLICT DO UPDATE SET settings = excluded.settings, secrets = excluded.secrets, account = excluded.account,
+    connected_by = excluded.connected_by, connected_at = excluded.connected_at, failure = NULL, failed_at = NULL,
+    version = max(version + 1, excluded.version)`;
+const DELETE = "DELETE FROM integrations WHERE name = ?";
+
+/** Reads and writes the connections of a tenant to other services. */
+export class IntegrationStore {
+  readonly #storage: Storage;
+  readonly #secrets: SealedSecrets;
+
+  constructor(storage: Storage, secrets: SealedSecrets) {
+    this.#storage = storage;
+    this.#secrets = secrets;
+  }
+
+  async list(tenantId: string): Promise<StoredConnection[]> {
+    const rows = await this.#storage.query<Row>({ kind: "registry", tenantId }, "SELECT * FROM integrations ORDER BY name", []);
+    return rows.map(fromRow);
+  }
+
+  async read(tenantId: string, name: string): Promise<StoredConnection | null> {
+    const rows = await this.#storage.query<Row>({ kind: "registry", tenantId }, "SELECT * FROM integrations WHERE name = ?", [name]);
+    return rows.map(fromRow)[0] ?? null;
+  }
+
+  /** Like `read`, for a tenant that may not exist. */
+  async find(tenantId: string, name: string): Promise<StoredConnection | null> {
+    const isKnown = TENANT_ID.test(tenantId) && this.#storage.hasRegistry(tenantId);
+    return isKnown ? this.read(tenantId, name) : null;
+  }
+
+  /** Calls a listener when a gateway has created, replaced or deleted a connection. */
+  onChange(listener: (tenantId: string, name: string) => void): void {
+    this.#storage.onChange(({ database, statements: [first] }) => {
+      if (database.kind === "registry" && (first?.sql === WRITE || first?.sql === DELETE))
+        listener(database.tenantId, String(first.params[0]));
+    });
+  }
+
+  /** Decrypts the secrets of a connection. @throws SealedSecretError */
+  async open(tenantId: string, { name, settings, secrets }: StoredConnection): Promise<Connection> {
+    const opened = await this.#secrets.open({ tenantId, name: subjectOf(name) }, secrets);
+    return { settings, secrets: JSON.parse(opened) as Connection["secrets"] };
+  }
+
+  /** Creates or replaces a connection. @param existing the connection that is replaced; null if there is none */
+  async write(
+    tenantId: string,
+    { name, settings, secrets }: Connection & { readonly name: string },
+    account: string,
+    existing: StoredConnection | null,
+    { origin, userId, now }: { readonly origin: Origin; readonly userId: string; readonly now: number },
+  ): Promise<void> {
+    const sealed = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, JSON.stringify(secrets));
+    const statement = { sql: WRITE, params: [name, JSON.stringify(settings), sealed, account, userId, now, now] };
+    const entry = journalEntry(origin, {
+      type: existing === null ? "integration.connected" : "integration.changed",
+      subject: subjectOf(name),
+      data: {},
+      before: existing === null ? null : { account: existing.account, ...existing.settings },
+      after: { account, ...settings },
+    });
+    await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
+  }
+
+  async delete(tenantId: string, { name, account, settings }: StoredConnection, origin: Origin): Promise<void> {
+    const statement = { sql: DELETE, params: [name] };
+    const change = { before: { account, ...settings }, after: null };
+    const entry = journalEntry(origin, { type: "integration.disconnected", subject: subjectOf(name), data: {}, ...change });
+    await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
+  }
+
+  /** Stores the latest failure of a connection; null once it works again. */
+  async writeFailure(tenantId: string, name: string, message: string | null, now: number): Promise<void> {
+    const statement = {
+      sql: `UPDATE integrations SET failure = ?, failed_at = ?, version = max(version + 1, ?) WHERE name = ? AND failure IS NOT ?`,
+      params: [message, message === null ? null : now, now, name, message],
+    };
+    await this.#storage.transact({ kind: "registry", tenantId }, [statement]);
+  }
+}
+
+function fromRow({ connected_by, connected_at, failure, failed_at, settings, ...row }: Row): StoredConnection {
+  return {
+    name: row.name,
+    secrets: row.secrets,
+    account: row.account,
+    version: row.version,
+    settings: JSON.parse(settings) as IntegrationSettings,
+    connectedBy: connected_by,
+    connectedAt: connected_at,
+    failure: failure === null ? null : { message: failure, at: failed_at ?? 0 },
+  };
+}
+
+/** Path of an integration, by which the journal names it and its secrets are bound to it. */
+function subjectOf(name: string): string {
+  return `integrations/${name}`;
+}

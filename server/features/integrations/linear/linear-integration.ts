@@ -1,0 +1,83 @@
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import type { Membership } from "../../../core/request/membership.ts";
+import { isHmacOf } from "../../../core/security/hmac-signature.ts";
+import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { RejectedError } from "../conversations/channel.ts";
+import type { ConversationParts } from "../conversations/open-conversations.ts";
+import type { SettingsCheck } from "../conversations/settings-check.ts";
+import { TenantConnections } from "../conversations/tenant-connections.ts";
+import type { Connection, Integration, ReceivedRequest } from "../integration.ts";
+import { LinearApi, LinearError } from "./linear-api.ts";
+import { LINEAR, LINEAR_URL, LinearConnection } from "./linear-connection.ts";
+
+/** Time limit for the check of a connection, in ms. */
+const CHECK_MS = 15_000;
+/** Maximum age of a webhook in ms. An older one may be a copy that somebody else has kept. */
+const MAX_AGE_MS = 5 * 60_000;
+
+/** Issues of Linear that agents work on. */
+export class LinearIntegration implements Integration {
+  readonly name = LINEAR;
+  readonly secrets = ["token", "signingSecret"] as const;
+  readonly settings = ["url", "agentType", "projectId", "strangers", "label", "workingState", "doneState"] as const;
+  readonly #parts: ConversationParts;
+  readonly #check: SettingsCheck;
+  readonly #fetch: typeof fetch;
+  readonly #connections = new TenantConnections<LinearConnection>();
+  readonly #forget: () => void;
+
+  /** @param networks private networks in which Linear may be */
+  constructor(parts: ConversationParts, check: SettingsCheck, networks: readonly string[]) {
+    this.#parts = parts;
+    this.#check = check;
+    this.#fetch = restrictedFetch(networks);
+    this.#forget = parts.storage.onEntries((tenantId) => this.#connections.get(tenantId)?.refresh());
+  }
+
+  async check({ settings, secrets }: Connection, tenantId: string, caller: Membership): Promise<string> {
+    await this.#check.check(settings, caller);
+    const options = { fetch: this.#fetch, signal: AbortSignal.timeout(CHECK_MS) };
+    const url = settings.url ?? LINEAR_URL;
+    const api = new LinearApi(url, secrets.token ?? "", options, this.#parts.now);
+    try {
+      const { viewer } = await api.ask("{ viewer { name organization { id name } } }");
+      const { id, name } = viewer.organization;
+      await this.#check.claim(tenantId, LINEAR, url, id);
+      return `${viewer.name} in ${name} (${id})`;
+    } catch (error) {
+      if (error instanceof GatewayError) throw error;
+      if (error instanceof LinearError || error instanceof RejectedError)
+        throw invalidField("/token", "must be an API key of Linear", error.message);
+      throw new GatewayError("INTEGRATION_UNAVAILABLE", "Linear does not answer. Retry later.");
+    }
+  }
+
+  changed(tenantId: string, connection: Connection | null): Promise<void> {
+    const open = () => new LinearConnection({ parts: this.#parts, tenantId, connection: connection as Connection, fetch: this.#fetch });
+    return this.#connections.replace(tenantId, connection === null ? null : open);
+  }
+
+  /** Handles a webhook. It only tells which issue has changed, so a repeated or late one does no harm. */
+  async receive(tenantId: string, { headers, body }: ReceivedRequest) {
+    const connection = this.#connections.get(tenantId);
+    const secret = connection?.signingSecret;
+    const payload = parsedJson(body.toString("utf8"));
+    if (connection === null || secret === undefined || !isHmacOf(headers["linear-signature"] ?? "", secret, body)) return { status: 401 };
+    const age = isRecord(payload) ? Math.abs(this.#parts.now() - Number(payload["webhookTimestamp"])) : Number.NaN;
+    if (!isRecord(payload) || !(age <= MAX_AGE_MS)) return { status: 401 };
+    const data = isRecord(payload["data"]) ? payload["data"] : {};
+    const issueId = payload["type"] === "Comment" ? data["issueId"] : payload["type"] === "Issue" ? data["id"] : undefined;
+    if (typeof issueId === "string") {
+      // Linear expects an answer within 5 s. If this fails, the next poll finds the change.
+      connection.look(issueId).catch((error: unknown) => this.#parts.log.warn({ tenantId, error }, "reading an issue of Linear failed"));
+    }
+    return { status: 200 };
+  }
+
+  async close(): Promise<void> {
+    this.#forget();
+    await this.#connections.closeAll();
+  }
+}

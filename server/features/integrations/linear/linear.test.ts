@@ -1,0 +1,119 @@
+import { createHmac } from "node:crypto";
+import { expect, test } from "vitest";
+import type { Session } from "../../../../generated/gateway/types.ts";
+import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { MockLinear } from "./testing/mock-linear.ts";
+
+const ADA = "acme~ada";
+const SECRET = "linear-secret";
+
+async function start(body: object = {}): Promise<{ gateway: TestGateway; linear: MockLinear }> {
+  const linear = await MockLinear.start();
+  linear.addPerson("ada", "ada@example.com");
+  linear.addPerson("eve", "eve@elsewhere.example");
+  const config = { integrationNetworks: ["127.0.0.1"], publicUrl: "https://gateway.example/" };
+  const gateway = await startTestGateway({ withTokens: true, config });
+  const response = await connect(gateway, linear, body);
+  expect(response.status, await response.clone().text()).toBe(200);
+  return { gateway, linear };
+}
+
+function connect(gateway: TestGateway, linear: MockLinear, body: object = {}): Promise<Response> {
+  const settings = { token: "lin_api_1", signingSecret: SECRET, agentType: "echo", url: linear.url, ...body };
+  return gateway.request("PUT", "/api/v1/integrations/linear", { token: ADA, body: settings });
+}
+
+/** Sends a webhook as Linear does. */
+function report(gateway: TestGateway, type: string, data: object, { secret = SECRET, age = 0 } = {}): Promise<Response> {
+  const body = JSON.stringify({ action: "update", type, data, webhookTimestamp: Date.now() - age });
+  const signature = createHmac("sha256", secret).update(body).digest("hex");
+  const headers = { "content-type": "application/json", "linear-signature": signature };
+  return fetch(`${gateway.url}/hooks/linear/acme`, { method: "POST", headers, body });
+}
+
+async function sessionsOf(gateway: TestGateway): Promise<Session[]> {
+  return ((await (await gateway.request("GET", "/api/v1/sessions", { token: ADA })).json()) as { items: Session[] }).items;
+}
+
+test("an assigned issue starts a session, whose state and answers follow into it, and comments are turns", async () => {
+  const { gateway, linear } = await start({ workingState: "in progress", doneState: "In Review" });
+  const issue = linear.create("eve", "Fix the door", { description: "It squeaks." });
+  linear.comment("eve", issue, "Since Monday.");
+  linear.assign("ada", issue);
+  for (let times = 0; times < 3; times++) expect((await report(gateway, "Issue", { id: issue.id })).status).toBe(200);
+  await linear.changes.until(() => issue.state.id === "in-review");
+  expect(linear.answersIn(issue)).toEqual([expect.stringMatching(/ENG-1: Fix the door[\s\S]*It squeaks\.[\s\S]*eve: Since Monday\./)]);
+  const [session, ...others] = await sessionsOf(gateway);
+  expect([session, others]).toMatchObject([{ createdBy: "ada", name: "ENG-1: Fix the door" }, []]);
+  const url = `https://gateway.example/s/${session?.id}`;
+  expect(issue.attachments).toEqual([{ url, title: "Diminuendo session", subtitle: "The agent has answered" }]);
+  const comment = linear.comment("ada", issue, "And the window");
+  await report(gateway, "Comment", { id: comment.id, issueId: issue.id });
+  await report(gateway, "Comment", { id: comment.id, issueId: issue.id });
+  await linear.changes.until(() => linear.answersIn(issue).some((answer) => answer.includes("And the window")));
+  expect(linear.answersIn(issue)).toHaveLength(2);
+});
+
+test("an issue with the label is found without webhooks, others are not", async () => {
+  const linear = await MockLinear.start();
+  linear.addPerson("ada", "ada@example.com");
+  const labelled = linear.create("ada", "With label", { labels: { nodes: [{ id: "l1", name: "Agent" }] } });
+  const other = linear.create("ada", "Without label");
+  const gateway = await startTestGateway({ withTokens: true, config: { integrationNetworks: ["127.0.0.1"] } });
+  expect((await connect(gateway, linear, { label: "Agent", signingSecret: undefined })).status).toBe(200);
+  await linear.changes.until(() => linear.answersIn(labelled).length === 1);
+  expect(linear.answersIn(other)).toEqual([]);
+  expect(await sessionsOf(gateway)).toHaveLength(1);
+});
+
+test("somebody who is no member starts nothing, and learns so once", async () => {
+  const { gateway, linear } = await start();
+  const issue = linear.create("ada", "Not theirs");
+  linear.assign("eve", issue);
+  await report(gateway, "Issue", { id: issue.id });
+  await linear.changes.until(() => linear.answersIn(issue).length === 1);
+  expect(linear.answersIn(issue)[0]).toContain("members");
+  await report(gateway, "Issue", { id: issue.id });
+  expect(await sessionsOf(gateway)).toEqual([]);
+});
+
+test("a question is answered by a comment, a permission only in the console", async () => {
+  const { gateway, linear } = await start({ agentType: "coding-agent" });
+  const issue = linear.create("ada", "greet");
+  linear.assign("ada", issue);
+  await report(gateway, "Issue", { id: issue.id });
+  await linear.changes.until(() => linear.answersIn(issue).some((answer) => answer.includes("node hello.mjs")));
+  const [session] = await sessionsOf(gateway);
+  expect(linear.answersIn(issue).at(-1)).toContain(`Open [the session](https://gateway.example/s/${session?.id}) to answer.`);
+  const client = await gateway.connect(ADA);
+  const { pendingRequests } = await client.join(session?.id ?? "");
+  const [request] = pendingRequests;
+  const optionId = request?.options?.[0]?.optionId;
+  await client.request({ type: "answer_question", sessionId: session?.id, requestId: request?.requestId, optionId }, "ack");
+  await linear.changes.until(() => linear.answersIn(issue).some((answer) => answer.includes("Answer with a comment")));
+  const comment = linear.comment("ada", issue, "Grace");
+  await report(gateway, "Comment", { id: comment.id, issueId: issue.id });
+  await linear.changes.until(() => linear.answersIn(issue).some((answer) => answer.includes("greets Grace")));
+});
+
+test("requests wait when Linear limits them, and nothing appears twice when it fails", async () => {
+  const { gateway, linear } = await start();
+  const issue = linear.create("ada", "Patience");
+  linear.assign("ada", issue);
+  const limited = { errors: [{ message: "Rate limit exceeded", extensions: { type: "ratelimited", code: "RATELIMITED" } }] };
+  const reset = { "x-ratelimit-requests-reset": String(Date.now() + 1000) };
+  linear.refusals.push({ status: 400, headers: reset, body: limited }, { status: 502, body: "Bad gateway" });
+  await report(gateway, "Issue", { id: issue.id });
+  await report(gateway, "Issue", { id: issue.id });
+  await linear.changes.until(() => linear.answersIn(issue).length === 1);
+  expect(await sessionsOf(gateway)).toHaveLength(1);
+});
+
+test("webhooks with a wrong signature or an old time are refused, and a wrong key is not stored", async () => {
+  const { gateway, linear } = await start();
+  const issue = linear.create("ada", "Forged");
+  expect((await report(gateway, "Issue", { id: issue.id }, { secret: "other" })).status).toBe(401);
+  expect((await report(gateway, "Issue", { id: issue.id }, { age: 600_000 })).status).toBe(401);
+  const response = await connect(gateway, linear, { token: "wrong" });
+  expect([response.status, await response.json()]).toMatchObject([400, { details: [{ path: "/body/token" }] }]);
+});

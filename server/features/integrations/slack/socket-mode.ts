@@ -1,0 +1,81 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { WebSocket } from "ws";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import type { SlackApi } from "./slack-api.ts";
+
+export interface SocketModeOptions {
+  /** The Web API with the token of the app. */
+  readonly api: SlackApi;
+  /** Opens a socket, if its host may be contacted. */
+  readonly connect: (url: string) => Promise<WebSocket>;
+  /** Handles an event or a click. Slack sends it again if this takes more than 3 s or fails. */
+  readonly receive: (type: string, payload: unknown) => Promise<void>;
+  /** Called with null when Slack is connected, and with an error when it is not. */
+  readonly onState: (error: unknown) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Delay before a new connection after a failure, in ms. Doubles with each failure. */
+const RETRY_MS = 500;
+const LONGEST_RETRY_MS = 60_000;
+/** Slack pings more often. */
+const SILENCE_MS = 60_000;
+
+/**
+ * Receives events from Slack over a WebSocket that the gateway opens, so that it needs no public address. Slack replaces connections every few
+ * hours; the next one opens before the old one ends.
+ */
+export async function receiveBySocket({ signal, ...options }: SocketModeOptions): Promise<void> {
+  let retryMs = RETRY_MS;
+  const onState = (error: unknown) => {
+    if (error === null) retryMs = RETRY_MS;
+    options.onState(error);
+  };
+  while (!signal.aborted) {
+    try {
+      const { url } = await options.api.call("apps.connections.open");
+      const socket = await options.connect(String(url));
+      await serve(socket, { ...options, onState, signal });
+    } catch (error) {
+      if (signal.aborted) return;
+      options.onState(error);
+      await delay(retryMs, undefined, { signal }).catch(() => undefined);
+      retryMs = Math.min(retryMs * 2, LONGEST_RETRY_MS);
+    }
+  }
+}
+
+/** Handles the messages of a connection. Resolves when Slack asks for another one, and leaves this one open until Slack closes it. */
+function serve(socket: WebSocket, { receive, onState, signal }: SocketModeOptions): Promise<void> {
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  const end = () => socket.terminate();
+  let silence = setTimeout(end, SILENCE_MS);
+  const hear = () => {
+    clearTimeout(silence);
+    silence = setTimeout(end, SILENCE_MS);
+  };
+  signal.addEventListener("abort", end);
+  socket.on("ping", hear);
+  socket.on("error", reject);
+  socket.on("close", (code) => {
+    clearTimeout(silence);
+    signal.removeEventListener("abort", end);
+    reject(new Error(`Slack has closed the connection with code ${code}.`));
+  });
+  socket.on("message", (data) => {
+    hear();
+    const message = parsedJson(String(data));
+    if (!isRecord(message)) return;
+    const { type, envelope_id: envelopeId, payload, reason } = message;
+    if (type === "hello") onState(null);
+    else if (type === "disconnect" && reason === "link_disabled")
+      reject(new Error("Socket Mode is switched off in the settings of the Slack app."));
+    else if (type === "disconnect") resolve();
+    else if (typeof envelopeId === "string") {
+      const acknowledge = () => socket.send(JSON.stringify({ envelope_id: envelopeId }), () => undefined);
+      receive(String(type), payload).then(acknowledge, onState);
+    }
+  });
+  return promise;
+}

@@ -1,0 +1,60 @@
+import { escapedHtml } from "../../../core/util/escaped-html.ts";
+import { inOneLine } from "../../../core/util/in-one-line.ts";
+import type { Mail } from "../../../identity/provider/mail.ts";
+import type { Message } from "./message.ts";
+import { answerPath, pageOf, reasonOf, shortened } from "./message-texts.ts";
+
+const SUBJECT_LENGTH = 150;
+
+/** Styles of the elements: mail programs ignore style sheets. */
+const STYLE = {
+  body: "margin:0 auto;max-width:600px;padding:16px;font:16px/1.5 system-ui,sans-serif;color:#211e1a;background:#ffffff",
+  reason: "margin:0;color:#625c53",
+  title: "margin:0 0 16px;font-size:20px",
+  text: "margin:0 0 16px;padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;background:#f5f3ef;border-radius:6px",
+  button:
+    "display:inline-block;margin:0 8px 8px 0;padding:10px 16px;color:#ffffff;background:#0d6470;border-radius:6px;text-decoration:none",
+  quiet: "margin:16px 0 0;font-size:13px;color:#625c53",
+} as const;
+
+/**
+ * Returns the mail of a notification. Pure.
+ *
+ * @param url address of the gateway
+ */
+export function mailOf(to: string, { entry, answer }: Message, url: string): Mail {
+  const { itemId, kind, title, text, subject } = entry;
+  const reason = reasonOf(kind);
+  const root = url.replace(/\/+$/, "");
+  const answerUrl = answer === null ? null : `${root}/${answerPath(answer.token)}`;
+  const links = [
+    ...(answer?.isTyped ? [{ label: "Answer", href: `${answerUrl}` }] : []),
+    ...(answer?.choices ?? []).map(({ label, value }) => ({
+      label: inOneLine(label),
+      href: `${answerUrl}?choice=${encodeURIComponent(value)}`,
+    })),
+    { label: kind === "request" ? "See everything" : "Open", href: `${root}/${pageOf(subject)}` },
+  ];
+  const notes = [
+    ...(answerUrl === null ? [] : ["The answers are for you alone, so do not forward this mail. They work for 24 hours."]),
+    `You can choose which mails you get: ${root}/settings/notifications`,
+  ];
+  return {
+    to,
+    subject: shortened(inOneLine(`${reason}: ${title}`), SUBJECT_LENGTH),
+    messageId: `<${itemId}@${new URL(url).hostname}>`,
+    text: `${reason}: ${inOneLine(title)}\n\n${text.toWellFormed()}\n\n${links.map(({ label, href }) => `${label}:\n${href}\n`).join("\n")}\n${notes.join("\n")}\n`,
+    html: `<!doctype html>
+<html lang="en">
+<head><meta charset="utf-8"><title>${escapedHtml(reason)}</title></head>
+<body style="${STYLE.body}">
+<p style="${STYLE.reason}">${escapedHtml(reason)}</p>
+<h1 style="${STYLE.title}">${escapedHtml(inOneLine(title))}</h1>
+<p style="${STYLE.text}">${escapedHtml(text.toWellFormed())}</p>
+<p>${links.map(({ label, href }) => `<a href="${escapedHtml(href)}" style="${STYLE.button}">${escapedHtml(label)}</a>`).join("\n")}</p>
+${notes.map((note) => `<p style="${STYLE.quiet}">${escapedHtml(note)}</p>`).join("\n")}
+</body>
+</html>
+`,
+  };
+}

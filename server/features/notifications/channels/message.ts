@@ -1,0 +1,38 @@
+import type { InboxEntry } from "../../../../generated/gateway/types.ts";
+import type { OfferedChoice } from "../requests/offered-answers.ts";
+
+/** A notification for one person, as the channels send it. */
+export interface Message {
+  readonly entry: Pick<InboxEntry, "itemId" | "kind" | "title" | "text" | "subject" | "createdAt">;
+  /** Identifies what the notification is about: later ones replace earlier ones. */
+  readonly key: string;
+  /** Answers that the person can give without signing in; null if there is nothing to answer. */
+  readonly answer: {
+    /** Token of the answer link. */
+    readonly token: string;
+    /** Answers that can be given without seeing more. */
+    readonly choices: readonly OfferedChoice[];
+    /** Whether the answer can be any text. */
+    readonly isTyped: boolean;
+  } | null;
+}
+
+/** A person who is notified. */
+export interface Recipient {
+  readonly tenantId: string;
+  readonly userId: string;
+}
+
+/** Way to reach people outside of the gateway. */
+export interface Channel {
+  /**
+   * Sends a notification. Returns the number of recipients that have accepted it, for example of devices; 0 if the person cannot be reached
+   * in this way.
+   *
+   * @throws GatewayError INTEGRATION_UNAVAILABLE if nobody accepts it now
+   */
+  send(to: Recipient, message: Message): Promise<number>;
+}
+
+/** Logs a failure. */
+export type Warn = (tenantId: string, sessionId: string, message: string, error: unknown) => void;

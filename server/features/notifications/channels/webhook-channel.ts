@@ -1,0 +1,54 @@
+import type { WebhookNotification } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
+import { escaped } from "../../integrations/slack/slack-message.ts";
+import type { NotificationSettingsStore } from "../settings/settings-store.ts";
+import type { Channel, Message, Recipient, Warn } from "./message.ts";
+import { pageOf, reasonOf } from "./message-texts.ts";
+
+export interface WebhookChannelOptions {
+  readonly settings: Pick<NotificationSettingsStore, "read">;
+  /** Contacts no private networks, unless the operator permits them. */
+  readonly fetch: typeof fetch;
+  /** Address of the gateway; null if it is unknown. */
+  readonly publicUrl: string | null;
+  readonly warn: Warn;
+}
+
+/** Notifies people by a request to a URL of their own, such as an incoming webhook of a chat. */
+export class WebhookChannel implements Channel {
+  readonly #options: WebhookChannelOptions;
+
+  constructor(options: WebhookChannelOptions) {
+    this.#options = options;
+  }
+
+  async send(to: Recipient, message: Message): Promise<number> {
+    const { settings, fetch, publicUrl, warn } = this.#options;
+    const { webhookUrl } = (await settings.read(to.tenantId, to.userId)).settings;
+    if (webhookUrl === undefined) return 0;
+    const response = await fetch(webhookUrl, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: JSON.stringify(forChat(webhookUrl, bodyOf(message, publicUrl))),
+    }).catch((error: unknown) => {
+      warn(to.tenantId, "", "a notification by webhook failed", error);
+      const reason = error instanceof HostNotPermittedError ? error.message : "The URL does not respond.";
+      throw new GatewayError("INTEGRATION_UNAVAILABLE", reason);
+    });
+    if (!response.ok) throw new GatewayError("INTEGRATION_UNAVAILABLE", `The URL responds with status ${response.status}.`);
+    return 1;
+  }
+}
+
+/** Returns the body as the chat behind a URL needs it. In Slack's markup, a text could otherwise call everybody in a channel. */
+function forChat(webhookUrl: string, body: WebhookNotification): WebhookNotification {
+  return new URL(webhookUrl).hostname === "hooks.slack.com" ? { ...body, text: escaped(body.text) } : body;
+}
+
+function bodyOf({ entry }: Message, publicUrl: string | null): WebhookNotification {
+  const { itemId, kind, title, text: message, subject, createdAt } = entry;
+  const url = publicUrl === null ? undefined : `${publicUrl.replace(/\/+$/, "")}/${pageOf(subject)}`;
+  const text = [`${reasonOf(kind)}: ${title}`, message, ...(url === undefined ? [] : [url])].join("\n");
+  return { text, itemId, kind, title, message, subject, createdAt, ...(url === undefined ? {} : { url }) };
+}

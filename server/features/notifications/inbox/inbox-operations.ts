@@ -1,0 +1,57 @@
+import type * as rest from "../../../../generated/gateway/operations.ts";
+import { canonicalId } from "../../../core/request/authorize.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { paginate } from "../../../core/request/paging.ts";
+import type { InboxStore } from "./inbox-store.ts";
+
+/** `/api/v1/inbox` */
+export class InboxOperations implements rest.InboxOperations<Call> {
+  readonly #inbox: InboxStore;
+  readonly #now: () => number;
+
+  /** @param now returns the time in Unix milliseconds */
+  constructor(inbox: InboxStore, now: () => number) {
+    this.#inbox = inbox;
+    this.#now = now;
+  }
+
+  async list({ limit, cursor, archived: isArchived }: rest.InboxListInput, { membership: { tenantId, userId } }: Call) {
+    const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
+    const found = await this.#inbox.list(tenantId, { userId, isArchived, before, limit: limit + 1 });
+    const { items, nextCursor } = paginate(found, limit, ({ number }) => encodeCursor([number]));
+    return {
+      status: 200,
+      body: { items: items.map(({ entry }) => entry), nextCursor, unread: await this.#inbox.unread(tenantId, userId) },
+    } as const;
+  }
+
+  read({ itemId }: rest.InboxReadInput, call: Call) {
+    return this.#change(itemId, call, false);
+  }
+
+  archive({ itemId }: rest.InboxArchiveInput, call: Call) {
+    return this.#change(itemId, call, true);
+  }
+
+  async readAll(_input: rest.InboxReadAllInput, call: Call) {
+    const { tenantId, userId } = call.membership;
+    const result = { status: 200, body: { changed: await this.#inbox.unread(tenantId, userId) } } as const;
+    await this.#inbox.readAll(tenantId, userId, { origin: call.origin, now: this.#now(), keep: call.keepAnswer(result) });
+    return result;
+  }
+
+  async #change(itemId: string, call: Call, isArchived: boolean) {
+    const { tenantId, userId } = call.membership;
+    const item = await this.#inbox.find(tenantId, canonicalId(itemId));
+    if (item === null || item.userId !== userId || !item.isListed) throw new GatewayError("NOT_FOUND", "Your inbox has no such item.");
+    const now = this.#now();
+    const at = new Date(now).toISOString();
+    const { readAt, archivedAt } = item.entry;
+    const body = { ...item.entry, readAt: readAt ?? at, archivedAt: archivedAt ?? (isArchived ? at : null) };
+    const result = { status: 200, body } as const;
+    await this.#inbox.change(tenantId, item, isArchived, { origin: call.origin, now, keep: call.keepAnswer(result) });
+    return result;
+  }
+}

@@ -1,0 +1,161 @@
+import type { JournalData } from "../../../generated/gateway/types.ts";
+import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { DeliveryService } from "./delivery.ts";
+import type { InboxFeed } from "./inbox/inbox-feed.ts";
+import { closeItems, type InboxStore } from "./inbox/inbox-store.ts";
+import { type Notice, notify } from "./notice.ts";
+import { recipientsOf } from "./recipients.ts";
+import type { Reminders } from "./requests/reminders.ts";
+import { routesOf } from "./settings/routing.ts";
+import type { NotificationSettingsStore } from "./settings/settings-store.ts";
+
+export interface JournalWatchOptions {
+  readonly storage: Pick<Storage, "query">;
+  readonly members: Pick<MemberDirectory, "read" | "list">;
+  readonly broadcaster: Pick<Broadcaster, "participants">;
+  /** Whether a session that another gateway owns has subscribers. */
+  readonly isWatchedElsewhere: (tenantId: string, sessionId: string) => Promise<boolean>;
+  readonly settings: Pick<NotificationSettingsStore, "read">;
+  readonly inbox: InboxStore;
+  readonly feed: InboxFeed;
+  readonly delivery: Pick<DeliveryService, "clear">;
+  readonly reminders: Reminders;
+}
+
+/** Texts of failed turns that people can do something about are in the session. */
+const ENDINGS = { "turn.completed": "The agent has finished.", "turn.failed": "The turn has failed." } as const;
+
+/** Reads the journal of a tenant, and decides who is told of what. */
+export class JournalWatch {
+  readonly #options: JournalWatchOptions;
+
+  constructor(options: JournalWatchOptions) {
+    this.#options = options;
+  }
+
+  /** Returns what follows from new entries. Reading them again has no further effect. */
+  async read(tenantId: string, entries: readonly StoredEntry[]): Promise<Statement[]> {
+    const statements: Statement[] = [];
+    for (const entry of entries) statements.push(...(await this.#follow(tenantId, entry)));
+    return statements;
+  }
+
+  /** Sends the changes of inboxes to their owners, as far as they are connected to this gateway. */
+  async announce(tenantId: string, entries: readonly StoredEntry[]): Promise<void> {
+    const { inbox, feed } = this.#options;
+    for (const { type, subject, data } of entries) {
+      if (type === "notification.created" || type === "notification.read") {
+        const item = await inbox.find(tenantId, (JSON.parse(data) as JournalData["notification.read"]).itemId);
+        if (item !== null) await feed.changed(tenantId, item);
+      } else if (type === "notification.closed") {
+        const { key } = JSON.parse(data) as JournalData["notification.closed"];
+        for (const item of await inbox.about(tenantId, subject, key)) await feed.changed(tenantId, item);
+      } else if (type === "notification.all_read") {
+        await feed.severalChanged(tenantId, subject.slice("members/".length));
+      }
+    }
+  }
+
+  async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry): Promise<readonly Statement[]> {
+    const { reminders } = this.#options;
+    const data: unknown = JSON.parse(json);
+    const idOf = (prefix: string) => subject.slice(prefix.length);
+    const requestId = () => ({ sessionId: idOf("sessions/"), requestId: (data as JournalData["question.asked"]).requestId });
+    switch (type as keyof JournalData) {
+      case "question.asked":
+      case "permission.asked":
+        return reminders.asked(requestId(), time);
+      case "question.answered":
+      case "permission.answered":
+        return reminders.answered(requestId(), time);
+      case "turn.completed":
+      case "turn.failed":
+        return this.#turnEnded(tenantId, idOf("sessions/"), type as keyof typeof ENDINGS, (data as JournalData["turn.failed"]).turnId);
+      case "budget.exceeded":
+        return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
+      case "job.dead":
+        return this.#jobDead(tenantId, subject, data as JournalData["job.dead"]);
+      case "webhook.disabled":
+        return this.#webhookDisabled(tenantId, subject, data as JournalData["webhook.disabled"], time);
+      case "automation_run.cancelled":
+      case "automation_run.failed":
+        return this.#runEnded(tenantId, (data as JournalData["automation_run.cancelled"]).runId, time);
+      case "notification.closed":
+        return this.#closed(tenantId, subject, (data as JournalData["notification.closed"]).key);
+      default:
+        return [];
+    }
+  }
+
+  /** Withdraws the questions of a run that has ended before somebody has decided. */
+  async #runEnded(tenantId: string, runId: string, time: number): Promise<Statement[]> {
+    const subject = `automation-runs/${runId}`;
+    const open = await this.#options.inbox.openApprovals(tenantId, subject);
+    return open.flatMap(({ key }) => closeItems(subject, key, time));
+  }
+
+  /** Tells whoever created a webhook, otherwise the owners of the tenant. */
+  async #webhookDisabled(
+    tenantId: string,
+    subject: string,
+    { owner, reason }: JournalData["webhook.disabled"],
+    time: number,
+  ): Promise<Statement[]> {
+    const told = await recipientsOf(this.#options.members, tenantId, [owner], "session:read");
+    const text = reason === "gone" ? "Its endpoint says that it is gone." : "Its endpoint has failed for three days.";
+    const notice = { kind: "webhookDisabled", title: "Webhook", text, subject, key: String(time) } as const;
+    return told.flatMap((userId) => notify({ ...notice, userId }));
+  }
+
+  async #closed(tenantId: string, subject: string, key: string): Promise<Statement[]> {
+    const { inbox, delivery } = this.#options;
+    const items = await inbox.about(tenantId, subject, key);
+    return items.flatMap((item) => delivery.clear(item));
+  }
+
+  /** Tells whoever started a turn that it has ended, if they want that and nobody has the session open. */
+  async #turnEnded(tenantId: string, sessionId: string, type: keyof typeof ENDINGS, turnId: string): Promise<Statement[]> {
+    const { storage, broadcaster, settings, isWatchedElsewhere } = this.#options;
+    if (broadcaster.participants(sessionId).size > 0) return [];
+    const sql = "SELECT name, turn_user AS userId FROM sessions WHERE id = ?";
+    const [session] = await storage.query<{ name: string; userId: string | null }>({ kind: "registry", tenantId }, sql, [sessionId]);
+    if (session === undefined || session.userId === null) return [];
+    const { userId, name } = session;
+    const isWanted = await settings.read(tenantId, userId).then(
+      ({ settings: chosen }) => routesOf("turnEnded", chosen, 0).length > 0,
+      // The job reads them again.
+      () => true,
+    );
+    const notice: Notice = { userId, kind: "turnEnded", title: name, text: ENDINGS[type], subject: `sessions/${sessionId}`, key: turnId };
+    return isWanted && !(await isWatchedElsewhere(tenantId, sessionId)) ? notify(notice) : [];
+  }
+
+  /** Tells whoever a job was for, otherwise the owners of the tenant. */
+  async #jobDead(tenantId: string, subject: string, { type, userId }: JournalData["job.dead"]): Promise<Statement[]> {
+    // A notification about a notification that cannot be sent would fail, too.
+    if (type.startsWith("notification.")) return [];
+    const told = await recipientsOf(this.#options.members, tenantId, userId === undefined ? [] : [userId], "session:read");
+    const text = `A job of the type ${type} has failed, and is not tried again.`;
+    return told.flatMap((to) => notify({ userId: to, kind: "jobDead", title: type, text, subject, key: "dead" }));
+  }
+
+  /** Tells the member whose limit is exceeded; for a limit of the tenant, its owners. */
+  async #budgetExceeded(tenantId: string, subject: string, period: "day" | "month", time: number): Promise<Statement[]> {
+    const { members } = this.#options;
+    const userId = /^members\/(.+)$/.exec(subject)?.[1];
+    const who = userId === undefined ? "The tenant has" : "You have";
+    const told = await recipientsOf(members, tenantId, userId === undefined ? [] : [userId], "session:read");
+    const notice = {
+      kind: "budgetExceeded",
+      title: "Budget",
+      text: `${who} exceeded the soft limit for this ${period}.`,
+      subject,
+      key: `${period} ${new Date(time).toISOString().slice(0, period === "day" ? 10 : 7)}`,
+    };
+    return told.flatMap((to) => notify({ ...notice, userId: to }));
+  }
+}

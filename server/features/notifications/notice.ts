@@ -1,0 +1,30 @@
+import type { NotificationKind } from "../../../generated/gateway/types.ts";
+import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
+import type { JobType } from "../../core/jobs/job.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { closeItems, type NewItem } from "./inbox/inbox-store.ts";
+
+/** Something that a person is told. */
+export interface Notice extends NewItem {
+  readonly kind: Exclude<NotificationKind, "request" | "test">;
+}
+
+/** Jobs that notify a person. */
+export const NOTIFY: JobType<Notice> = "notification.notify";
+
+/**
+ * Returns the statements that notify a person by all channels that they have chosen for this kind. Put them into the transaction of the change
+ * that the person is told about. A person gets one notification for each `subject` and `key`.
+ */
+export function notify(notice: Notice): Statement[] {
+  return addJob({ type: NOTIFY, input: notice, dedupeKey: keyOf(notice), userId: notice.userId });
+}
+
+/** Returns the statements that withdraw a notification from everywhere, because nothing is left to do. */
+export function withdrawNotice(notice: Pick<Notice, "subject" | "key" | "userId">): Statement[] {
+  return [cancelJob({ type: NOTIFY, dedupeKey: keyOf(notice) }), ...closeItems(notice.subject, notice.key, Date.now())];
+}
+
+function keyOf({ subject, key, userId }: Pick<Notice, "subject" | "key" | "userId">): string {
+  return JSON.stringify([subject, key, userId]);
+}

@@ -1,0 +1,71 @@
+import { addJob, cancelJob } from "../../../core/jobs/add-job.ts";
+import type { JobContext, JobDefinition, JobType } from "../../../core/jobs/job.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
+import type { DeliveryService } from "../delivery.ts";
+import { closeItems } from "../inbox/inbox-store.ts";
+import { recipientsOf } from "../recipients.ts";
+import { findRequest } from "./open-request.ts";
+
+export interface RemindersOptions {
+  readonly sessions: Pick<BackgroundSessions, "summary">;
+  readonly members: Pick<MemberDirectory, "read" | "list">;
+  readonly delivery: Pick<DeliveryService, "tell">;
+  /** Time for which an agent waits before anybody is told, in ms. */
+  readonly patienceMs: number;
+}
+
+/** A question or permission request. */
+interface Waiting {
+  readonly sessionId: string;
+  readonly requestId: string;
+}
+
+const REMIND: JobType<Waiting> = "notification.remind";
+const TIME_LIMIT_MS = 60_000;
+
+/** Tells whoever runs a session that its agent waits for an answer. */
+export class Reminders {
+  readonly #options: RemindersOptions;
+
+  constructor(options: RemindersOptions) {
+    this.#options = options;
+  }
+
+  get job(): JobDefinition<Waiting> {
+    return { type: REMIND, timeLimit: TIME_LIMIT_MS, removeWhenDone: true, run: (waiting, context) => this.#remind(waiting, context) };
+  }
+
+  /** Returns the statements for a request that an agent has made. @param askedAt Unix milliseconds */
+  asked(waiting: Waiting, askedAt: number): Statement[] {
+    return addJob({ type: REMIND, input: waiting, dedupeKey: keyOf(waiting), runAt: askedAt + this.#options.patienceMs, priority: "high" });
+  }
+
+  /** Returns the statements for a request that was answered, or that the agent has given up. */
+  answered(waiting: Waiting, answeredAt: number): Statement[] {
+    const { sessionId, requestId } = waiting;
+    return [cancelJob({ type: REMIND, dedupeKey: keyOf(waiting) }), ...closeItems(`sessions/${sessionId}`, requestId, answeredAt)];
+  }
+
+  async #remind({ sessionId, requestId }: Waiting, { tenantId }: JobContext): Promise<Statement[]> {
+    const { sessions, members, delivery } = this.#options;
+    const found = await findRequest(sessions, tenantId, sessionId, requestId);
+    if (found === null) return [];
+    const { session, post } = found;
+    const users = [...(session.runner === null ? [] : [session.runner]), session.createdBy];
+    const told = await recipientsOf(members, tenantId, users, "session:write");
+    const item = {
+      kind: "request",
+      title: session.name,
+      text: [post.title, post.details].filter((text) => text !== "").join("\n\n"),
+      subject: `sessions/${sessionId}`,
+      key: requestId,
+    };
+    return (await Promise.all(told.map((userId) => delivery.tell(tenantId, { ...item, userId })))).flat();
+  }
+}
+
+function keyOf({ sessionId, requestId }: Waiting): string {
+  return `${sessionId} ${requestId}`;
+}

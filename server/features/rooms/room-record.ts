@@ -1,0 +1,49 @@
+import { v5 as uuidFromName } from "uuid";
+import type { PredefinedRoom, RoomEventDefinition } from "../../../generated/gateway/types.ts";
+import type { EventDefinition } from "../../../packages/rooms/src/core/definitions.ts";
+import { HISTORY_EVENTS } from "../../../packages/rooms/src/core/limits.ts";
+import { jsonSchema } from "../../../packages/rooms/src/json-schema.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { eventsOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
+
+/** Namespace of the UUIDs of logs. */
+const LOGS = "6f0d5a3e-52c4-4c0b-9a67-1d8e3b7c9f24";
+
+/** Converts a record to the definition that the core uses. */
+export function toDefinition(tenantId: string, id: string, record: RoomRecord, version: number): RecordedDefinition {
+  const { name, description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, createdBy, incarnation = "" } = record;
+  // The tenant is part of the name, so that a record that is copied to another tenant cannot share the log.
+  const logId = uuidFromName(JSON.stringify([tenantId, id, incarnation]), LOGS);
+  const optional = omitUndefined({ description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, createdBy });
+  return { id, name, ...optional, events: eventsOf(record).map(toEventDefinition), logId, record, version };
+}
+
+/** Returns the settings among the fields of a request or file, without unknown fields. */
+export function settingsOf(fields: PredefinedRoom): RoomSettings {
+  const { name, description, maxSize, visibility, defaultSubscriptions, syncHistoryOnJoin: sync } = fields;
+  const syncHistoryOnJoin = typeof sync === "boolean" ? Number(sync) * HISTORY_EVENTS : sync;
+  const members = fields.members && [...new Set(fields.members)];
+  const events = fields.events?.map(({ name, description, schema, history }) => ({
+    name,
+    ...omitUndefined({ description, schema, history: history && { enabled: history.enabled, limit: history.limit } }),
+  }));
+  const agents = fields.agents?.map(({ agentType, events, answerEvent, instructions }) => ({
+    agentType,
+    events,
+    answerEvent,
+    ...omitUndefined({ instructions }),
+  }));
+  return { name, ...omitUndefined({ description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, events, agents }) };
+}
+
+/** Converts the definition of an event. Its schema is compiled for the first event, because a tenant may have thousands. */
+function toEventDefinition({ name, schema, history }: RoomEventDefinition): EventDefinition {
+  const plain = { name, ...omitUndefined({ history }) };
+  if (schema === undefined) return plain;
+  let compiled: ReturnType<typeof jsonSchema> | undefined;
+  const validate = (value: unknown) => {
+    compiled ??= jsonSchema(schema);
+    return compiled["~standard"].validate(value ?? null);
+  };
+  return { ...plain, schema: { "~standard": { version: 1, vendor: "json-schema", validate } } };
+}

@@ -1,0 +1,71 @@
+import { RoomsFile as validateFile } from "../../../generated/gateway/config-validators.js";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { ErrorDetail, PredefinedRoom, RoomsFile } from "../../../generated/gateway/types.ts";
+import { explain } from "../../../generated/runtime/validation.ts";
+import { ConfigError } from "../../core/config/environment.ts";
+import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-file.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { settingsProblems } from "./check-settings.ts";
+import { settingsOf } from "./room-record.ts";
+
+const VARIABLE = "ROOMS_FILE";
+const ID = new RegExp(SCALARS.RoomId.pattern);
+
+/**
+ * Reads the predefined rooms from the file given by `ROOMS_FILE`.
+ *
+ * @throws ConfigError listing all problems
+ */
+export async function readRoomsFile(path: string): Promise<RoomsFile> {
+  return parseRoomsFile(await readSettingsFile(VARIABLE, path), path);
+}
+
+/**
+ * Parses and validates a file of rooms. Pure.
+ *
+ * @param path file name used in error messages
+ * @throws ConfigError listing all problems
+ */
+export function parseRoomsFile(text: string, path: string): RoomsFile {
+  const file = parseSettingsFile(VARIABLE, text, path);
+  if (!isRecord(file)) throw new ConfigError([`${VARIABLE}: ${path} must contain an object of rooms, like {"chat": {"name": "Chat"}}.`]);
+  const problems = Object.entries(file).flatMap(([id, room]) =>
+    roomProblems(id, room).map((problem) => `${VARIABLE}: ${path}: ${problem}`),
+  );
+  if (problems.length > 0) throw new ConfigError(problems);
+  return file as RoomsFile;
+}
+
+/** Whether a text can be the ID of a room. */
+export function isRoomId(id: string): boolean {
+  return ID.test(id) && id.length <= SCALARS.RoomId.maxLength && !/^\.{0,2}$/.test(id);
+}
+
+/** Returns the fields of a room that do not match the spec, with paths below it. Pure. */
+export function violationsOf(room: unknown): ErrorDetail[] {
+  if (validateFile({ room })) return [];
+  return explain(validateFile.errors).map(({ path, message }) => ({ path: path.slice("/room".length), message }));
+}
+
+function roomProblems(id: string, room: unknown): string[] {
+  const name = JSON.stringify(id);
+  if (!isRoomId(id)) {
+    return [`${name} is not a valid room ID. Use 1 to ${SCALARS.RoomId.maxLength} lowercase letters, digits, ".", "_" and "-".`];
+  }
+  if (!isRecord(room)) return [`${name} must be an object with a "name".`];
+  const violations = violationsOf(room);
+  if (violations.length === 0) violations.push(...settingsProblems(settingsOf(room as unknown as PredefinedRoom)));
+  if (violations.length > 0) return violations.map(({ path, message }) => `${name}: ${path.slice(1)} ${message}.`);
+  // A misspelled field, such as that of the visibility, must not be ignored.
+  const { tenants: _, ...settings } = room as unknown as PredefinedRoom;
+  return [...unknownFields(settings, settingsOf(settings), "")].map((path) => `${name}: ${path} is not a known field.`);
+}
+
+/** Yields the paths of the fields that are missing in a copy with only the known ones. */
+function* unknownFields(given: unknown, known: unknown, path: string): Generator<string> {
+  if (typeof given !== "object" || given === null || given === known) return;
+  for (const [field, value] of Object.entries(given)) {
+    if (Object.hasOwn(known as object, field)) yield* unknownFields(value, (known as Record<string, unknown>)[field], `${path}${field}/`);
+    else if (!Array.isArray(given)) yield `${path}${field}`;
+  }
+}

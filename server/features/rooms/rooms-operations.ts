@@ -1,0 +1,131 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Call } from "../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { etagOf } from "../../core/request/etag.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { paginate } from "../../core/request/paging.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { OpenAccess } from "../../identity/people/access/open-access.ts";
+import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import type { RoomAgents } from "./agents/room-agents.ts";
+import type { RoomChanges } from "./room-changes.ts";
+import type { RoomDirectory } from "./room-directory.ts";
+import { withGatewayErrors } from "./room-errors.ts";
+import { readEventPage } from "./room-events.ts";
+import { toSummary } from "./room-messages.ts";
+import { definitionOf, type RecordedDefinition, toResource } from "./room-resource.ts";
+import { streamRoom } from "./room-stream.ts";
+import { userOf } from "./room-user.ts";
+import type { TenantRooms } from "./tenant-rooms.ts";
+
+export interface RoomsOperationsOptions {
+  readonly directory: RoomDirectory;
+  readonly agents: Pick<RoomAgents, "states">;
+  readonly streams: EventStreams;
+  readonly access: OpenAccess;
+  readonly catalogue: Pick<AgentCatalogue, "check">;
+}
+
+/** `/api/v1/rooms` */
+export class RoomsOperations implements rest.RoomsOperations<Call> {
+  readonly #options: RoomsOperationsOptions;
+
+  constructor(options: RoomsOperationsOptions) {
+    this.#options = options;
+  }
+
+  list(request: rest.RoomsListInput, call: Call) {
+    return this.#in(call, async ({ rooms }) => {
+      const { items, nextCursor } = pageById(rooms.list(userOf(call.membership)), ({ id }) => id, request);
+      return { status: 200, body: { items: items.map(toSummary), nextCursor } } as const;
+    });
+  }
+
+  create({ body }: rest.RoomsCreateInput, call: Call) {
+    return this.#change(call, async (changes) => {
+      const { headers, body: room } = versioned(await changes.create(body, await call.resourceId()));
+      return { status: 201, headers: { ...headers, location: `/api/v1/rooms/${room.id}` }, body: room } as const;
+    });
+  }
+
+  read({ roomId }: rest.RoomsReadInput, call: Call) {
+    return this.#in(call, async ({ rooms }) => versioned(definitionOf(rooms.find(roomId, userOf(call.membership)))));
+  }
+
+  update({ roomId, body, ifMatch }: rest.RoomsUpdateInput, call: Call) {
+    return this.#change(call, async (changes) => versioned(await changes.update(roomId, body, ifMatch)));
+  }
+
+  async delete({ roomId, ifMatch }: rest.RoomsDeleteInput, call: Call) {
+    await this.#change(call, (changes) => changes.delete(roomId, ifMatch));
+    return { status: 204 } as const;
+  }
+
+  invite({ roomId, userId }: rest.RoomsInviteInput, call: Call) {
+    return this.#change(call, async (changes) => versioned(await changes.invite(roomId, userId)));
+  }
+
+  async uninvite({ roomId, userId }: rest.RoomsUninviteInput, call: Call) {
+    await this.#change(call, (changes) => changes.uninvite(roomId, userId));
+    return { status: 204 } as const;
+  }
+
+  participants({ roomId, ...request }: rest.RoomsParticipantsInput, call: Call) {
+    return this.#in(call, async (tenant) => {
+      const room = tenant.rooms.find(roomId, userOf(call.membership));
+      const page = { ...pageById(room.participants(), ({ userId }) => userId, request), size: room.size };
+      const agents = await this.#options.agents.states(tenant, room);
+      return { status: 200, body: agents.length === 0 ? page : { ...page, agents } } as const;
+    });
+  }
+
+  events(request: rest.RoomsEventsInput, call: Call): Promise<rest.RoomsEventsResult> {
+    const { roomId, event, epoch, lastEventId, afterSeq } = request;
+    return this.#in(call, async ({ rooms, logs }): Promise<rest.RoomsEventsResult> => {
+      if (call.accepts(SSE_TYPE)) {
+        const join = { roomId, ...omitUndefined({ events: event?.split(","), epoch, afterSeq: lastEventId ?? afterSeq }) };
+        return { status: 200, contentType: SSE_TYPE, body: await streamRoom({ ...this.#options, rooms }, join, call) };
+      }
+      const user = userOf(call.membership);
+      const room = rooms.find(roomId, user);
+      if (room.isInbox && !room.admits(user)) throw new GatewayError("JOIN_DENIED", "Only its owner can read an inbox.");
+      return { status: 200, body: await readEventPage(logs, room, request) };
+    });
+  }
+
+  trigger({ roomId, idempotencyKey, body }: rest.RoomsTriggerInput, call: Call) {
+    return this.#in(call, async ({ rooms }) => {
+      const { event, data = null, meta } = body;
+      // The ID is in the log with the event, so the event is not sent again if the gateway is killed before it stores the response.
+      const clientEventId = body.clientEventId ?? (idempotencyKey === undefined ? undefined : await call.resourceId());
+      const room = rooms.find(roomId, userOf(call.membership));
+      if (room.isInbox) await rooms.assertUserOf(room);
+      const sent = await rooms.trigger(roomId, { event, data, ...omitUndefined({ meta, clientEventId }) }, call.membership.userId);
+      return { status: 200, body: sent } as const;
+    });
+  }
+
+  #in<Result>({ membership }: Call, run: (tenant: TenantRooms) => Promise<Result>): Promise<Result> {
+    return withGatewayErrors(() => this.#options.directory.use(membership.tenantId, run));
+  }
+
+  #change<Result>(call: Call, run: (changes: RoomChanges) => Promise<Result>): Promise<Result> {
+    return this.#in(call, async (tenant) => {
+      // Loaded on demand, because it needs the compiler of schemas.
+      const { RoomChanges } = await import("./room-changes.ts");
+      return run(new RoomChanges(tenant, call.membership, this.#options.catalogue));
+    });
+  }
+}
+
+function versioned(definition: RecordedDefinition) {
+  return { status: 200, headers: { etag: etagOf(definition.version) }, body: toResource(definition) } as const;
+}
+
+/** Returns a page of items in the order of their IDs. */
+function pageById<Item>(all: readonly Item[], idOf: (item: Item) => string, { limit, cursor }: { limit: number; cursor?: string }) {
+  const [after = ""] = cursor === undefined ? [] : decodeCursor<[string]>(cursor, ["string"]);
+  const rest = all.filter((item) => idOf(item) > after).sort((one, other) => (idOf(one) < idOf(other) ? -1 : 1));
+  return paginate(rest, limit, (item) => encodeCursor([idOf(item)]));
+}

@@ -1,0 +1,124 @@
+import { crc32 } from "node:zlib";
+import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
+import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../packages/rooms/src/core/room.ts";
+import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
+import type { ConfigStore } from "../settings/config-store.ts";
+import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
+import { settingsOf, toDefinition } from "./room-record.ts";
+import { definitionOf, toResource } from "./room-resource.ts";
+import { type MemberUser, permits } from "./room-user.ts";
+import { StoredRooms } from "./stored-rooms.ts";
+
+export interface TenantRoomsOptions extends RoomLogsOptions {
+  readonly store: ConfigStore;
+  /** Content of `ROOMS_FILE`. */
+  readonly predefined: RoomsFile;
+  /** Whether a user exists in a tenant, and therefore has an inbox. */
+  readonly hasUser: (tenantId: string, userId: string) => Promise<boolean>;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Time for which a log without a room is kept, in ms. The room may be missing by mistake, for example in `ROOMS_FILE`. */
+const ORPHAN_MS = 7 * 24 * 60 * 60_000;
+
+/** The rooms of a tenant, with their definitions and their logs. */
+export class TenantRooms {
+  readonly tenantId: string;
+  readonly rooms: Rooms;
+  readonly stored: StoredRooms;
+  readonly logs: RoomLogs;
+  readonly #options: TenantRoomsOptions;
+
+  private constructor(tenantId: string, options: TenantRoomsOptions, logs: RoomLogs) {
+    const { store, now } = options;
+    const warn = (message: string, error: unknown) => options.warn(tenantId, "", message, error);
+    const predefined = Object.entries(options.predefined).filter(([, { tenants }]) => tenants?.includes(tenantId) ?? true);
+    this.tenantId = tenantId;
+    this.#options = options;
+    this.logs = logs;
+    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, warn });
+    this.rooms = new Rooms({
+      storage: this.logs,
+      namespace: tenantId,
+      definitions: this.stored,
+      permits,
+      hasUser: (userId) => this.hasUser(userId),
+      onError: (error, where) => warn(`rooms: ${where} failed`, error),
+    });
+    for (const [id, room] of predefined) {
+      const settings = settingsOf(room);
+      // The checksum serves as the version, so that the ETag changes with the file.
+      this.rooms.define(toDefinition(tenantId, id, settings, crc32(JSON.stringify(settings))));
+    }
+  }
+
+  /** Loads the rooms of a tenant. @throws GatewayError CONFIG_UNAVAILABLE */
+  static async open(tenantId: string, options: TenantRoomsOptions, logs = new RoomLogs(tenantId, options)): Promise<TenantRooms> {
+    const tenant = new TenantRooms(tenantId, options, logs);
+    try {
+      await tenant.stored.load();
+    } catch (error) {
+      await tenant.close();
+      throw error;
+    }
+    return tenant;
+  }
+
+  /** Returns the definition of a room that is no inbox, as REST shows it. */
+  resourceOf(room: LiveRoom): Room {
+    return toResource(definitionOf(room));
+  }
+
+  /** Whether any room has an agent. */
+  get hasAgents(): boolean {
+    return this.rooms.list().some((room) => this.resourceOf(room).agents.length > 0);
+  }
+
+  /** Whether a user exists in the tenant. */
+  hasUser(userId: string): Promise<boolean> {
+    return this.#options.hasUser(this.tenantId, userId);
+  }
+
+  /** Removes the old events that an earlier process has left, and the logs that have had no room for some days. */
+  async sweep(): Promise<void> {
+    const { now } = this.#options;
+    const logs = await this.logs.list();
+    const live = new Set(this.rooms.list().map((room) => definitionOf(room).logId));
+    const stored = new Set(this.stored.logIds());
+    for (const { logId, roomId, isUnpruned, orphanedAt } of logs) {
+      const isLive = isInbox(roomId) ? await this.hasUser(ownerOf(roomId)) : live.has(logId);
+      if (isLive || stored.has(logId)) {
+        if (orphanedAt !== null) await this.logs.markOrphaned(logId, null);
+        if (isLive && isUnpruned === 1) await this.#prune(roomId);
+      } else if (orphanedAt === null) await this.logs.markOrphaned(logId, now());
+      else if (now() - orphanedAt >= ORPHAN_MS) await this.logs.delete(logId);
+    }
+  }
+
+  /** Ends all work. Resolves when all events are committed. */
+  async close(): Promise<void> {
+    this.stored.close();
+    await this.rooms.close();
+  }
+
+  /** Disconnects all clients and closes, so that another gateway can continue. */
+  async giveUp(): Promise<void> {
+    this.#disconnectAll();
+    // Unlike `close`, this waits while the database is unavailable.
+    await this.#options.eventLog.flush();
+    await this.close();
+    // A client may have been admitted meanwhile.
+    this.#disconnectAll();
+  }
+
+  #disconnectAll(): void {
+    for (const { user } of [...this.rooms.clients()]) (user as MemberUser).roomsMoved?.();
+  }
+
+  /** Removes the old events of a room. With agents it is left to retention: they first read what a crash has left unanswered. */
+  async #prune(roomId: string): Promise<void> {
+    const room = isInbox(roomId) ? undefined : this.rooms.get(roomId);
+    if (room === undefined || this.resourceOf(room).agents.length === 0) await this.rooms.prune(roomId);
+    else room.channel.unpruned.since ??= performance.now();
+  }
+}

@@ -1,0 +1,23 @@
+import type { SearchHit } from "../../../generated/gateway/types.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+
+const WANTED = "IN (SELECT value FROM json_each(?))";
+/** Names of the resources that still exist. Those of the configuration store are not checked. */
+const EXISTING = `
+  SELECT 'sessions/' || id AS subject, name FROM sessions WHERE id ${WANTED}
+  UNION ALL SELECT 'files/' || id, name FROM files WHERE id ${WANTED} AND deleted_at IS NULL AND coalesce(expires_at > unixepoch() * 1000, TRUE)
+  UNION ALL SELECT 'automations/' || id, name FROM automations WHERE id ${WANTED}`;
+const CHECKED: readonly SearchHit["type"][] = ["session", "message", "file", "automation"];
+
+/** Drops the hits whose resources were deleted after they were indexed, and gives messages the names of their sessions. */
+export async function currentHits(storage: Pick<Storage, "query">, tenantId: string, hits: readonly SearchHit[]): Promise<SearchHit[]> {
+  if (hits.length === 0) return [];
+  const ids = JSON.stringify(hits.map(({ subject }) => subject.split("/")[1]));
+  const rows = await storage.query<{ subject: string; name: string }>({ kind: "registry", tenantId }, EXISTING, [ids, ids, ids]);
+  const names = new Map(rows.map(({ subject, name }) => [subject, name]));
+  return hits.flatMap((hit) => {
+    const name = names.get(hit.subject);
+    if (name === undefined) return CHECKED.includes(hit.type) ? [] : [hit];
+    return [hit.type === "message" ? { ...hit, title: [{ text: name, marked: false }] } : hit];
+  });
+}

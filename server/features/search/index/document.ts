@@ -1,0 +1,77 @@
+import { hash } from "node:crypto";
+import type { SearchType } from "../../../../generated/gateway/types.ts";
+
+/** A searchable text, as a row of the table `documents`. */
+export interface Document {
+  readonly type: SearchType;
+  /** Path of the resource. */
+  readonly subject: string;
+  /** Position of a message in its session, or of an entry in the journal; else 0. */
+  readonly seq: number;
+  /** Unix milliseconds. */
+  readonly time: number;
+  /** Permission that is required to find the document, or a result of `ownerAudience`. */
+  readonly audience: string;
+  readonly agentType: string | null;
+  readonly projectId: string | null;
+  readonly userId: string | null;
+  readonly turnId: string | null;
+  readonly role: "user" | "agent" | null;
+  /** Name of the resource; empty for a message. */
+  readonly title: string;
+  readonly text: string;
+}
+
+/** Conditions on documents beside their words. */
+export interface DocumentFilter {
+  /** Audiences that the caller belongs to; at least one. */
+  readonly audiences: readonly string[];
+  readonly type?: SearchType | undefined;
+  readonly sessionId?: string | undefined;
+  readonly agentType?: string | undefined;
+  readonly projectId?: string | undefined;
+  readonly userId?: string | undefined;
+  /** Unix milliseconds. */
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+}
+
+/** Fields that most documents lack. */
+export const BLANK = { seq: 0, agentType: null, projectId: null, userId: null, turnId: null, role: null, title: "", text: "" } as const;
+
+export const SESSIONS = "sessions/";
+
+/** Returns the audience of a file that only its owner may read. */
+export function ownerAudience(userId: string): string {
+  return `file:read ${userId}`;
+}
+
+/** Returns the session of a document; null unless it is a session or a message. */
+export function sessionOf({ type, subject }: Pick<Document, "type" | "subject">): string | null {
+  return type === "session" || type === "message" ? subject.slice(SESSIONS.length) : null;
+}
+
+/** Returns the terms by which filters find a document. With them, FTS5 skips other matches without reading their rows. */
+export function tagsOf(document: Document): string[] {
+  return [tag("audience", document.audience), ...fieldTags({ ...document, sessionId: sessionOf(document) })];
+}
+
+/** Returns the expression of FTS5 for all conditions of a filter except the time. */
+export function filterExpression(filter: DocumentFilter): string {
+  const audiences = filter.audiences.map((audience) => `"${tag("audience", audience)}"`).join(" OR ");
+  return [...fieldTags(filter).map((term) => `"${term}"`), `(${audiences})`].join(" AND ");
+}
+
+const FIELDS = ["type", "sessionId", "agentType", "projectId", "userId"] as const;
+
+function fieldTags(values: { readonly [Field in (typeof FIELDS)[number]]?: string | null | undefined }): string[] {
+  return FIELDS.flatMap((field) => {
+    const value = values[field];
+    return typeof value === "string" ? [tag(field, value)] : [];
+  });
+}
+
+/** Words never contain an underscore, so no text can imitate a tag. The common beginning keeps the indexes of prefixes small. */
+function tag(field: string, value: string): string {
+  return `___${hash("sha256", `${field} ${value}`).slice(0, 24)}`;
+}

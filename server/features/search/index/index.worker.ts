@@ -1,0 +1,32 @@
+import { existsSync } from "node:fs";
+import { workerData } from "node:worker_threads";
+import { Layout } from "../../../core/storage/layout.ts";
+import type { ThreadOptions } from "../../../core/storage/requests.ts";
+import { post, serveCalls } from "../../../core/storage/thread.ts";
+import { giveWay } from "../../../core/util/thread-priority.ts";
+import type { IndexCalls } from "./calls.ts";
+import { changeIndex, removeIndex } from "./index-file.ts";
+import { runStep } from "./index-step.ts";
+import { storeVectors } from "./vectors.ts";
+
+giveWay();
+
+const layout = new Layout((workerData as ThreadOptions).root);
+
+serveCalls<IndexCalls>({
+  step(request: IndexCalls["step"]["request"]) {
+    const { tenantId } = request;
+    return runStep(request, {
+      layout,
+      onFault: (sessionId, { failure, message }) => post({ fault: { tenantId, sessionId, error: { failure, message } } }),
+    });
+  },
+  discard({ tenantId }: IndexCalls["discard"]["request"]) {
+    removeIndex(layout.searchIndex(tenantId));
+    return null;
+  },
+  embed(request: IndexCalls["embed"]["request"]) {
+    const path = layout.searchIndex(request.tenantId);
+    return existsSync(path) ? changeIndex(path, (index) => storeVectors(index, request)) : [];
+  },
+});

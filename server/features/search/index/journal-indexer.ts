@@ -1,0 +1,101 @@
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
+import { BLANK, type Document, SESSIONS } from "./document.ts";
+import type { DocumentWriter } from "./document-writer.ts";
+
+/** Source of the documents of entries. */
+const JOURNAL = "journal";
+/** Number of entries that are read at a time. */
+const BATCH = 500;
+/** Types of entries that would drown all others. */
+const ROUTINE = /^(turn\.started|turn\.completed|credits\.spent|notification\.)/;
+/** Sources that are loaded as a whole. */
+const LISTS = ["skills", "settings"];
+/** Tables of the registry whose rows are sources, with the order in which they are indexed. */
+const TABLES = { sessions: "updated_at", files: "number", automations: "number" };
+/** A source that is not pending yet comes first, so that new sessions are found while an index is being built. */
+const MARK_CHANGED = "INSERT OR IGNORE INTO pending VALUES (?, 0)";
+
+/** Follows the journal of a tenant: indexes its entries, and marks the sources that they concern as pending. */
+export class JournalIndexer {
+  readonly #index: OpenDatabase;
+  readonly #registry: OpenDatabase;
+  readonly #writer: DocumentWriter;
+  readonly #oldest: number;
+  /** The last entry that was read. */
+  sequence: number;
+
+  /** @throws StorageError `corrupt` if the index has to be rebuilt */
+  constructor(index: OpenDatabase, registry: OpenDatabase, writer: DocumentWriter) {
+    this.#index = index;
+    this.#registry = registry;
+    this.#writer = writer;
+    this.#oldest = registry.statement("SELECT coalesce(min(sequence), 1) FROM journal").pluck().get() as number;
+    const progress = index.statement("SELECT sequence, entry_id FROM progress").get() as { sequence: number; entry_id: string | null };
+    this.sequence = progress.sequence;
+    if (progress.entry_id === null) this.#begin();
+    else if (!this.#continues(progress.entry_id)) throw new StorageError("corrupt", "The search index does not match the journal.");
+  }
+
+  /** Reads the next entries. Returns whether more may follow. */
+  readNext(): boolean {
+    const sql = `SELECT * FROM journal WHERE sequence > ? ORDER BY sequence LIMIT ${BATCH}`;
+    const entries = this.#registry.statement(sql).all(this.sequence) as StoredEntry[];
+    for (const source of new Set(entries.flatMap(sourcesOf))) this.#index.statement(MARK_CHANGED).run(source);
+    for (const entry of entries) if (!ROUTINE.test(entry.type)) this.#writer.add(JOURNAL, documentOf(entry));
+    const last = entries.at(-1);
+    if (last !== undefined) this.#moveTo(last.sequence, last.id);
+    return entries.length === BATCH;
+  }
+
+  /** Removes some documents of entries that the journal no longer has. Returns whether more may follow. */
+  removeExpired(): boolean {
+    return this.#writer.removeSome(JOURNAL, 0, this.#oldest - 1);
+  }
+
+  /** Whether the journal continues where it was left. It does not after a restore from a backup, or if unread entries have expired. */
+  #continues(entryId: string): boolean {
+    if (this.sequence === this.#oldest - 1) return true;
+    return this.#registry.statement("SELECT id FROM journal WHERE sequence = ?").pluck().get(this.sequence) === entryId;
+  }
+
+  /** Marks all sources as pending, the oldest first, because searches take a higher ID for a newer document. */
+  #begin(): void {
+    const mark = this.#index.statement("INSERT OR IGNORE INTO pending VALUES (?, ?)");
+    for (const source of LISTS) mark.run(source, 0);
+    for (const [table, order] of Object.entries(TABLES)) {
+      const rows = this.#registry.statement(`SELECT id, ${order} AS position FROM ${table}`).all() as { id: string; position: number }[];
+      for (const { id, position } of rows) mark.run(`${table}/${id}`, position);
+    }
+    this.#moveTo(this.#oldest - 1, "");
+  }
+
+  #moveTo(sequence: number, entryId: string): void {
+    this.sequence = sequence;
+    this.#index.statement("UPDATE progress SET sequence = ?, entry_id = ?").run(sequence, entryId);
+  }
+}
+
+/** Returns the sources whose documents an entry may have changed. */
+function sourcesOf({ type, subject }: StoredEntry): string[] {
+  if (type === "configuration.skipped") return LISTS;
+  const [kind = "", id] = subject.split("/");
+  if (LISTS.includes(kind)) return [kind];
+  return Object.hasOwn(TABLES, kind) && id !== undefined ? [`${kind}/${id}`] : [];
+}
+
+function documentOf({ sequence, type, subject, time, actor, data }: StoredEntry): Document {
+  const values = Object.values(JSON.parse(data) as object).filter((value) => typeof value === "string");
+  return {
+    ...BLANK,
+    type: "entry",
+    subject,
+    seq: sequence,
+    time,
+    audience: subject.startsWith(SESSIONS) ? "session:read" : "audit:read",
+    userId: actor.startsWith("user:") ? actor.slice("user:".length) : null,
+    title: type,
+    text: [subject, actor, ...values].join(" "),
+  };
+}

@@ -1,0 +1,38 @@
+import { workerData } from "node:worker_threads";
+import type Database from "better-sqlite3";
+import { load } from "sqlite-vec";
+import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { Layout } from "../../../core/storage/layout.ts";
+import type { ThreadOptions } from "../../../core/storage/requests.ts";
+import { post, serveCalls } from "../../../core/storage/thread.ts";
+import type { FindRequest, QueryCalls, QueryRequest } from "./calls.ts";
+import { find } from "./find.ts";
+import { readIndex } from "./index-file.ts";
+import { suggest } from "./suggest.ts";
+
+const layout = new Layout((workerData as ThreadOptions).root);
+let hasVectorFunctions = true;
+
+serveCalls<QueryCalls>({
+  ping: () => null,
+  find(request: FindRequest) {
+    return readIndex(layout.searchIndex(request.tenantId), (index, database) =>
+      find(index, request.meaning === null || loadVectorFunctions(database) ? request : { ...request, meaning: null }),
+    );
+  },
+  suggest(request: QueryRequest) {
+    return readIndex(layout.searchIndex(request.tenantId), (index) => suggest(index, request));
+  },
+});
+
+/** Returns false if the extension cannot be loaded: it is not built for every platform. Reports that once. */
+function loadVectorFunctions(database: Database.Database): boolean {
+  try {
+    if (hasVectorFunctions) load(database);
+  } catch (error) {
+    hasVectorFunctions = false;
+    const message = `Loading sqlite-vec failed, so searches ignore the meaning: ${toStorageError(error).message}`;
+    post({ fault: { tenantId: "", sessionId: "", error: { failure: "failed", message } } });
+  }
+  return hasVectorFunctions;
+}

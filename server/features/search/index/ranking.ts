@@ -1,0 +1,61 @@
+import type { FacetCount, SearchFacets } from "../../../../generated/gateway/types.ts";
+import type { Document } from "./document.ts";
+
+/** The fields of a document that decide its rank and facets. */
+export interface Candidate extends Pick<Document, "type" | "seq" | "time" | "agentType" | "projectId" | "userId" | "turnId"> {
+  readonly id: number;
+}
+
+/** Matches of one way to search, the best first. */
+export interface Ranking {
+  readonly candidates: readonly Candidate[];
+  readonly weight: number;
+}
+
+/** Constant of reciprocal rank fusion. The higher it is, the more the number of rankings counts against the place in each. */
+const K = 60;
+/** Entries of the journal are rarely what somebody looks for, unless nothing else matches. */
+const ENTRY_WEIGHT = 0.1;
+const MOST_VALUES = 20;
+
+/** Merges rankings by reciprocal rank. Of the copies of a message in forks, only the one that was indexed first stays. Pure. */
+export function fuse(rankings: readonly Ranking[]): Candidate[] {
+  const scored = new Map<string | number, { candidate: Candidate; score: number }>();
+  for (const { candidates, weight } of rankings) {
+    const seen = new Set<string | number>();
+    for (const candidate of candidates) {
+      const { id, type, turnId, seq, time } = candidate;
+      const key = type === "message" ? `${turnId} ${seq} ${time}` : id;
+      const entry = scored.get(key) ?? { candidate, score: 0 };
+      scored.set(key, entry);
+      if (id < entry.candidate.id) entry.candidate = candidate;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      entry.score += (type === "entry" ? weight * ENTRY_WEIGHT : weight) / (K + seen.size);
+    }
+  }
+  return [...scored.values()]
+    .sort((one, other) => other.score - one.score || newestFirst(one.candidate, other.candidate))
+    .map(({ candidate }) => candidate);
+}
+
+/** Compares documents by their time. */
+export function newestFirst(one: Candidate, other: Candidate): number {
+  return other.time - one.time || other.id - one.id;
+}
+
+/** Counts the values of the fields of results. Pure. */
+export function facetsOf(candidates: readonly Candidate[]): SearchFacets {
+  const count = (read: (candidate: Candidate) => string | null): FacetCount[] =>
+    [...Map.groupBy(candidates, read)]
+      .flatMap(([value, { length }]) => (value === null ? [] : [{ value, count: length }]))
+      .sort((one, other) => other.count - one.count || (one.value < other.value ? -1 : 1))
+      .slice(0, MOST_VALUES);
+  return {
+    type: count(({ type }) => type),
+    agentType: count(({ agentType }) => agentType),
+    projectId: count(({ projectId }) => projectId),
+    userId: count(({ userId }) => userId),
+    month: count(({ time }) => new Date(time).toISOString().slice(0, "2026-01".length)),
+  };
+}

@@ -1,0 +1,131 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { type StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { CONVERSATION, HAS_TEXT, TURN_TEXT } from "../../../sessions/history/history.ts";
+import { BLANK, type Document, SESSIONS } from "./document.ts";
+import type { DocumentWriter } from "./document-writer.ts";
+import { readDatabase } from "./index-file.ts";
+
+/** State of a session after some of its changes were indexed. */
+export type SessionProgress =
+  | "done"
+  /** There are further changes. */
+  | "more"
+  /** The registry knows of events that the database of the session lacks. */
+  | "behind"
+  /** The session is a fork or an import that is not complete, or the disk is too full. */
+  | "waiting";
+
+export interface SessionIndexerOptions {
+  readonly index: OpenDatabase;
+  readonly registry: OpenDatabase;
+  readonly writer: DocumentWriter;
+  readonly layout: Layout;
+  /** Whether documents may be added. */
+  readonly hasRoom: boolean;
+  /** Receives the error of a session that cannot be read. It is left out until it changes again. */
+  readonly onFault: (sessionId: string, error: StorageError) => void;
+}
+
+interface SessionRow {
+  name: string;
+  agent_type: string;
+  project_id: string | null;
+  created_by: string;
+  created_at: number;
+  epoch: string;
+  last_seq: number;
+  is_copying: number;
+}
+
+type Message = Pick<Document, "seq" | "time" | "turnId" | "userId" | "role" | "text">;
+
+/** The next part of a conversation. */
+interface Reading {
+  /** The last indexed message that was not taken back; 0 if there is none. */
+  readonly keptSeq: number;
+  readonly messages: readonly Message[];
+  readonly hasMore: boolean;
+  readonly lastSeq: number;
+}
+
+const NOTHING: Reading = { keptSeq: 0, messages: [], hasMore: false, lastSeq: 0 };
+/** Length of the texts, and number of the messages, that are read at a time. */
+const READ_LENGTH = 200_000;
+const READ_MESSAGES = 500;
+
+const MESSAGES = `
+  SELECT seq, type, json ->> '$.ts' AS time, json ->> '$.turnId' AS turnId, json ->> '$.userId' AS userId,
+    coalesce(json ->> '$.text', json ->> '$.content', json ->> '$.finalText', json ->> '$.partialText', '') AS text
+  FROM ${CONVERSATION} WHERE seq > ? AND ${HAS_TEXT} ORDER BY seq`;
+/** A rewind removes the end of the conversation, so the messages up to this one are unchanged. */
+const KEPT = "SELECT coalesce(max(seq), 0) FROM said WHERE seq <= ?";
+
+/** Makes the documents of sessions agree with their names and conversations. */
+export class SessionIndexer {
+  readonly #options: SessionIndexerOptions;
+
+  constructor(options: SessionIndexerOptions) {
+    this.#options = options;
+  }
+
+  /** Indexes the next changes of a session. @param isApplied whether its database has just received all committed events */
+  advance(source: string, isApplied: boolean): SessionProgress {
+    const { index, registry, writer, hasRoom } = this.#options;
+    const sessionId = source.slice(SESSIONS.length);
+    const row = registry.statement("SELECT * FROM sessions WHERE id = ?").get(sessionId) as SessionRow | undefined;
+    if (row === undefined) {
+      index.statement("DELETE FROM sessions WHERE source = ?").run(source);
+      return writer.removeSome(source, 0) ? "more" : "done";
+    }
+    if (row.is_copying === 1) return "waiting";
+    const stamp = JSON.stringify([row.epoch, row.agent_type, row.project_id]);
+    const known = index.statement("SELECT seq FROM sessions WHERE source = ? AND stamp = ?").pluck().get(source, stamp) as
+      | number
+      | undefined;
+    const reading = this.#read(sessionId, known ?? 0);
+    if (reading === null) return "done";
+    // In a cluster the database is a copy, which may be missing. Its messages would be removed, and then embedded again.
+    if (!isApplied && reading.lastSeq < (known ?? 0)) return "behind";
+    const save = (seq: number) => index.statement("INSERT OR REPLACE INTO sessions VALUES (?, ?, ?)").run(source, seq, stamp);
+    save(reading.keptSeq);
+    if (writer.removeSome(source, reading.keptSeq + 1)) return "more";
+    if (!hasRoom) return "waiting";
+    const shared = { ...BLANK, subject: source, audience: "session:read", agentType: row.agent_type, projectId: row.project_id };
+    writer.replace(source, [{ ...shared, type: "session", time: row.created_at, userId: row.created_by, title: row.name }]);
+    for (const message of reading.messages) if (message.text !== "") writer.add(source, { ...shared, ...message, type: "message" });
+    save(reading.messages.at(-1)?.seq ?? reading.keptSeq);
+    if (reading.hasMore) return "more";
+    return reading.lastSeq < row.last_seq ? "behind" : "done";
+  }
+
+  /** Returns null if the session cannot be read. Its errors must not be taken for damage of the index. */
+  #read(sessionId: string, afterSeq: number): Reading | null {
+    const { layout, onFault } = this.#options;
+    try {
+      return readDatabase(layout.sessionDatabase(sessionId), (session) => readConversation(session, afterSeq)) ?? NOTHING;
+    } catch (error) {
+      const failure = toStorageError(error);
+      if (failure.failure === "full") throw failure;
+      onFault(sessionId, failure);
+      return null;
+    }
+  }
+}
+
+function readConversation(session: OpenDatabase, afterSeq: number): Reading {
+  const keptSeq = session.statement(KEPT).pluck().get(afterSeq) as number;
+  const lastSeq = (session.statement("SELECT last_seq FROM session").pluck().get() as number | undefined) ?? 0;
+  const messages: Message[] = [];
+  let length = 0;
+  for (const { type, ...row } of session.statement(MESSAGES).iterate(keptSeq) as Iterable<Omit<Message, "role"> & { type: string }>) {
+    if (messages.length === READ_MESSAGES || length > READ_LENGTH) return { keptSeq, messages, hasMore: true, lastSeq };
+    // The final event of a failed turn does not contain its text.
+    const text = type === "turn_error" ? session.statement(TURN_TEXT).pluck().all(row.seq, row.seq, LIMITS.eventBytes).join("") : row.text;
+    const isByUser = type === "turn_started" || type === "steered";
+    messages.push({ ...row, text, role: isByUser ? "user" : "agent", userId: isByUser ? row.userId : null });
+    length += text.length;
+  }
+  return { keptSeq, messages, hasMore: false, lastSeq };
+}

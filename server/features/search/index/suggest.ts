@@ -1,0 +1,56 @@
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import { parseQuery, SHORTEST_PREFIX } from "../text/query.ts";
+import { type Word, wordsOf } from "../text/words.ts";
+import type { QueryRequest } from "./calls.ts";
+import { allOf, Matcher } from "./matcher.ts";
+
+/** Number of matches whose words are counted, and the length of their texts. */
+const MOST_DOCUMENTS = 200;
+const MOST_LENGTH = 300_000;
+const LONGEST_WORD = 40;
+
+const segmenter = new Intl.Segmenter(undefined, { granularity: "word" });
+
+/** Completes the last word of a query. Takes the words from matches and not from the vocabulary, which ignores permissions. */
+export function suggest(index: OpenDatabase, { text, filter, limit }: QueryRequest): string[] {
+  const last = [...wordsOf(text)].at(-1);
+  if (last === undefined || last.start + last.text.length < text.length || [...last.folded].length < SHORTEST_PREFIX) return [];
+  const expression = allOf(parseQuery(text).conditions.map(({ loose }) => loose));
+  const counts = new Map<string, { spelling: string; count: number }>();
+  let length = 0;
+  for (const id of new Matcher(index, filter).newest("words", expression, MOST_DOCUMENTS)) {
+    if (length > MOST_LENGTH) break;
+    const sql = "SELECT CASE type WHEN 'entry' THEN title ELSE title || ' ' || text END FROM documents WHERE id = ?";
+    const found = index.statement(sql).pluck().get(id) as string;
+    length += found.length;
+    for (const [folded, spelling] of completionsIn(found, last)) {
+      const entry = counts.get(folded) ?? { spelling, count: 0 };
+      entry.count++;
+      counts.set(folded, entry);
+    }
+  }
+  return [...counts.values()]
+    .sort((one, other) => other.count - one.count || one.spelling.length - other.spelling.length)
+    .map(({ spelling }) => text.slice(0, last.start) + spelling)
+    .filter((query) => query.length <= SCALARS.SearchQuery.maxLength)
+    .slice(0, limit);
+}
+
+/** Returns the words of a text that begin with a word, by their folded form. */
+function completionsIn(text: string, begun: Word): Map<string, string> {
+  const completions = new Map<string, string>();
+  for (const word of wordsOf(text)) {
+    if (!begun.isUnspaced) {
+      if (word.folded.startsWith(begun.folded) && word.text.length <= LONGEST_WORD) completions.set(word.folded, word.text);
+      continue;
+    }
+    const start = word.text.indexOf(begun.text);
+    if (start < 0) continue;
+    const rest = word.text.slice(start, start + begun.text.length + LONGEST_WORD);
+    const end = segmenter.segment(rest).containing(begun.text.length - 1);
+    const completed = rest.slice(0, (end?.index ?? 0) + (end?.segment.length ?? 0));
+    completions.set(completed, completed);
+  }
+  return completions;
+}

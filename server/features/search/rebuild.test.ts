@@ -1,0 +1,87 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { Layout } from "../../core/storage/layout.ts";
+import { changeRows, readRows } from "../../test/fixtures/disk-state.ts";
+import { TransferClient } from "../import-export/testing/transfer-client.ts";
+import { runStep } from "./index/index-step.ts";
+import { indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
+
+const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: [] };
+
+test("an index that is lost, damaged, of another version or ahead of the journal is rebuilt while the gateway runs", async () => {
+  const log: string[] = [];
+  const { gateway, prompts, converse } = await startSearchedGateway({ logLevel: "warn", logTo: (line) => log.push(line) });
+  const path = new Layout(gateway.dataDir).searchIndex("acme");
+  await converse(["heron"]);
+  const accidents: Record<string, () => unknown> = {
+    lost: () => rmSync(path),
+    emptied: () => writeFileSync(path, ""),
+    replaced: () => writeFileSync(path, "no database ".repeat(1000)),
+    overwritten: () => writeFileSync(path, readFileSync(path).fill(0x5a, 8192)),
+    "without a table": () => changeRows(path, "DROP TABLE IF EXISTS names"),
+    "another version": () => changeRows(path, "PRAGMA user_version = 7"),
+    "ahead of the journal": async () => {
+      changeRows(path, "UPDATE progress SET sequence = 1000; UPDATE documents SET text = 'stale heron'");
+      await converse([]);
+    },
+  };
+  expect(await prompts("heron")).toEqual(["[heron]"]);
+  for (const [name, accident] of Object.entries(accidents)) {
+    await accident();
+    expect(await prompts("heron"), name).toEqual(["[heron]"]);
+  }
+  expect(log.join()).toContain("rebuilding the search index");
+});
+
+test("sessions that the journal does not mention are indexed, and a damaged one does not hold up the others", async () => {
+  const first = await startSearchedGateway();
+  const { dataDir } = first.gateway;
+  const layout = new Layout(dataDir);
+  const damaged = await first.converse(["heron damaged"]);
+  await first.converse(["heron intact"]);
+  await first.gateway.close();
+  changeRows(layout.registry("acme"), "DELETE FROM journal; DELETE FROM journal_readers");
+  writeFileSync(layout.sessionDatabase(damaged.sessionId), "no database ".repeat(1000));
+  const second = await startSearchedGateway({ dataDir });
+  expect(await second.prompts("heron")).toEqual(["[heron] intact"]);
+});
+
+test("a file whose content is lost is found by its name, and does not hold up the others", async () => {
+  const { gateway, search } = await startSearchedGateway();
+  const client = new TransferClient(gateway);
+  await client.upload("heron lost", "first.txt");
+  rmSync(new Layout(gateway.dataDir).objects("acme"), { recursive: true });
+  await client.upload("heron kept", "second.txt");
+  expect([(await search("txt", { type: "file" })).total, (await search("heron")).total]).toEqual([2, 1]);
+});
+
+test("a deletion just before a shutdown leaves the index after the next start, without a search", async () => {
+  const first = await startSearchedGateway();
+  const { dataDir } = first.gateway;
+  const { sessionId } = await first.converse(["heron"]);
+  await first.prompts("heron");
+  await first.call("DELETE", `/sessions/${sessionId}`);
+  await first.gateway.close();
+  await startSearchedGateway({ dataDir });
+  await expect.poll(() => indexBytes(dataDir).includes("heron"), PATIENT).toBe(false);
+});
+
+test("a step adds no messages to a full disk, waits for a copy to end, and creates nothing for a removed tenant", async () => {
+  const { gateway, converse } = await startSearchedGateway();
+  const layout = new Layout(gateway.dataDir);
+  await converse(["heron"]);
+  await gateway.close();
+  const options = { layout, onFault: () => expect.unreachable(), durationMs: Number.POSITIVE_INFINITY, reservedBytes: 0 };
+  const messages = () => readRows(layout.searchIndex("acme"), "SELECT 1 FROM documents WHERE type = 'message'").length;
+  expect(runStep(STEP, { ...options, reservedBytes: Number.POSITIVE_INFINITY })).toMatchObject({ hasMore: false, isBlocked: true });
+  changeRows(layout.registry("acme"), "UPDATE sessions SET is_copying = 1");
+  const lists = { ...STEP, loaded: ["skills", "settings"].map((source) => [source, []] as const) };
+  expect(runStep(lists, options)).toMatchObject({ hasMore: false, isBlocked: false, isSettled: false });
+  expect(messages()).toBe(0);
+  changeRows(layout.registry("acme"), "UPDATE sessions SET is_copying = 0");
+  expect(runStep(STEP, options)).toMatchObject({ isSettled: true });
+  expect(messages()).toBe(2);
+  rmSync(layout.tenant("acme"), { recursive: true });
+  runStep(STEP, options);
+  expect(existsSync(layout.tenant("acme"))).toBe(false);
+});

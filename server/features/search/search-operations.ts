@@ -1,0 +1,71 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { Permission, SearchFacets } from "../../../generated/gateway/types.ts";
+import { canonicalId } from "../../core/request/authorize.ts";
+import type { Call } from "../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { currentHits } from "./current-hits.ts";
+import type { QueryRequest } from "./index/calls.ts";
+import { ownerAudience } from "./index/document.ts";
+import type { SearchService } from "./search-service.ts";
+
+/** Permissions that are audiences of documents. */
+const READING: readonly Permission[] = ["session:read", "file:read", "skill:read", "automation:read", "config:read", "audit:read"];
+const NO_FACETS: SearchFacets = { type: [], agentType: [], projectId: [], userId: [], month: [] };
+/** A query with a word, and without quotes, which ask for exact matches. */
+const HAS_MEANING = /^(?=.*[\p{L}\p{N}])[^"“”„«»]*$/su;
+
+/** `/api/v1/search` */
+export class SearchOperations implements rest.SearchOperations<Call> {
+  readonly #service: SearchService;
+  readonly #storage: Pick<Storage, "query">;
+
+  constructor(service: SearchService, storage: Pick<Storage, "query">) {
+    this.#service = service;
+    this.#storage = storage;
+  }
+
+  async find({ cursor, meaning, ...input }: rest.SearchFindInput, { membership }: Call): Promise<rest.SearchFindResult> {
+    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+    const { result, complete } = await this.#service.find(
+      { ...requestOf(input, membership), offset },
+      meaning && HAS_MEANING.test(input.q),
+    );
+    const { items = [], total = 0, truncated = false, facets = NO_FACETS } = result ?? {};
+    const end = offset + input.limit;
+    const nextCursor = end < total ? encodeCursor([end]) : null;
+    const current = await currentHits(this.#storage, membership.tenantId, items);
+    return { status: 200, body: { items: current, nextCursor, total, truncated, facets, complete } };
+  }
+
+  async suggest(input: rest.SearchSuggestInput, { membership }: Call): Promise<rest.SearchSuggestResult> {
+    const { result, complete } = await this.#service.suggest(requestOf(input, membership));
+    return { status: 200, body: { items: result ?? [], complete } };
+  }
+}
+
+function requestOf(input: rest.SearchSuggestInput, membership: Membership): QueryRequest {
+  const { q: text, limit, type, agentType, userId, sessionId, projectId, from, to } = input;
+  const own = membership.may("file:read") ? [ownerAudience(membership.userId)] : [];
+  const filter = {
+    audiences: [...READING.filter((permission) => membership.may(permission)), ...own],
+    type,
+    agentType,
+    userId,
+    sessionId: sessionId && canonicalId(sessionId),
+    projectId: projectId && canonicalId(projectId),
+    from: timeOf("/from", from),
+    to: timeOf("/to", to),
+  };
+  return { tenantId: membership.tenantId, text, filter, limit };
+}
+
+/** @throws GatewayError INVALID_MESSAGE for a time that has the right form but does not exist */
+function timeOf(path: string, instant: string | undefined): number | undefined {
+  if (instant === undefined) return undefined;
+  const time = Date.parse(instant);
+  if (Number.isNaN(time)) throw invalidField(path, "must be a valid time");
+  return time;
+}

@@ -1,0 +1,130 @@
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { EmbeddingConfig } from "../../core/config/embedding.ts";
+import type { TenantGate, TenantPart } from "../../core/platform/tenant-gate.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { FaultListener } from "../../core/storage/thread-client.ts";
+import { EmbeddingModel } from "./embedding-model.ts";
+import type { FindRequest, Found, IndexCalls, QueryCalls, QueryRequest } from "./index/calls.ts";
+import { LazyThread } from "./lazy-thread.ts";
+import { Sources, type SourcesOptions } from "./sources.ts";
+import { TenantIndexer, type TenantIndexerOptions } from "./tenant-indexer.ts";
+
+export interface SearchServiceOptions extends Omit<SourcesOptions, "storage"> {
+  readonly storage: Storage;
+  readonly gate: Pick<TenantGate, "isActive" | "check">;
+  readonly embedding: EmbeddingConfig | null;
+  readonly onFault: FaultListener;
+}
+
+/** The answer of an index. */
+export interface Answer<Result> {
+  /** Null if the index is not built yet. */
+  readonly result: Result | null;
+  readonly complete: boolean;
+}
+
+/** Maximum time that a search waits for the embedding model, in ms. */
+const EMBEDDING_MS = 2000;
+/** Time for which searches do without the model after it has failed, in ms. */
+const EMBEDDING_PAUSE_MS = 10_000;
+
+/** Keeps the search index of each tenant, and queries it. One thread writes all indexes and another reads them; both start on demand. */
+export class SearchService implements TenantPart {
+  readonly name = "search";
+  readonly #options: SearchServiceOptions;
+  readonly #indexing: TenantIndexerOptions;
+  readonly #queries: LazyThread<QueryCalls>;
+  readonly #indexers = new Map<string, TenantIndexer>();
+  readonly #forget: () => void;
+  #embedAgainAt = 0;
+  #isClosed = false;
+
+  constructor(options: SearchServiceOptions) {
+    const { storage, gate, embedding, onFault, warn } = options;
+    const root = storage.layout.folders;
+    this.#options = options;
+    this.#queries = new LazyThread<QueryCalls>(new URL("./index/query.worker.ts", import.meta.url), root, onFault);
+    this.#indexing = {
+      storage,
+      thread: new LazyThread<IndexCalls>(new URL("./index/index.worker.ts", import.meta.url), root, onFault),
+      sources: new Sources(options),
+      model: embedding === null ? null : new EmbeddingModel(embedding),
+      warn,
+    };
+    this.#forget = storage.onEntries((tenantId) => {
+      if (gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
+    });
+  }
+
+  /** @param byMeaning whether to ask the embedding model, if there is one */
+  async find(request: Omit<FindRequest, "meaning">, byMeaning: boolean): Promise<Answer<Found>> {
+    const meaning = byMeaning ? this.#meaningOf(request) : null;
+    return this.#ask(request.tenantId, async () => this.#queries.call("find", { ...request, meaning: await meaning }));
+  }
+
+  suggest(request: QueryRequest): Promise<Answer<string[]>> {
+    return this.#ask(request.tenantId, () => this.#queries.call("suggest", request));
+  }
+
+  /** Continues indexing that a restart or a suspension has interrupted. Logs failures. */
+  async resume(tenantId: string): Promise<void> {
+    const { gate, warn } = this.#options;
+    if (this.#isClosed || !gate.isActive(tenantId)) return;
+    await this.#indexerOf(tenantId)
+      .resume()
+      .catch((error: unknown) => warn(tenantId, "", "reading the state of the search index failed", error));
+  }
+
+  async stop(tenantId: string): Promise<void> {
+    await Promise.all([this.#indexers.get(tenantId)?.stop(), this.#queries.settled()]);
+    this.#indexers.delete(tenantId);
+  }
+
+  /** Ends the indexing and the threads. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#forget();
+    await Promise.all([...this.#indexers.values()].map((indexer) => indexer.stop()));
+    await Promise.all([this.#indexing.thread.close(), this.#queries.close()]);
+  }
+
+  async #ask<Result>(tenantId: string, query: () => Promise<Result | null>, mayRebuild = true): Promise<Answer<Result>> {
+    const { gate } = this.#options;
+    gate.check(tenantId);
+    const indexer = this.#indexerOf(tenantId);
+    // Both threads start at the same time.
+    const [complete] = await Promise.all([indexer.catchUp(), this.#queries.isRunning ? null : this.#queries.call("ping", {})]);
+    gate.check(tenantId);
+    try {
+      const result = await query();
+      if (result !== null || !complete || !mayRebuild) return { result, complete: complete && result !== null };
+      // The file was emptied.
+      indexer.discard();
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
+      if (!mayRebuild) return { result: null, complete: false };
+      indexer.discard(error);
+    }
+    return this.#ask(tenantId, query, false);
+  }
+
+  /** Returns the vector of a query; null if there is no model, or it fails. */
+  async #meaningOf({ tenantId, text }: QueryRequest): Promise<FindRequest["meaning"]> {
+    const { model, warn } = this.#indexing;
+    if (model === null || performance.now() < this.#embedAgainAt) return null;
+    try {
+      const [vector = []] = await model.embed([text], AbortSignal.timeout(EMBEDDING_MS));
+      return { model: model.name, vector };
+    } catch (error) {
+      this.#embedAgainAt = performance.now() + EMBEDDING_PAUSE_MS;
+      warn(tenantId, "", "embedding a query failed", error);
+      return null;
+    }
+  }
+
+  #indexerOf(tenantId: string): TenantIndexer {
+    const indexer = this.#indexers.get(tenantId) ?? new TenantIndexer(tenantId, this.#indexing);
+    this.#indexers.set(tenantId, indexer);
+    return indexer;
+  }
+}

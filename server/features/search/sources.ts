@@ -1,0 +1,115 @@
+import { buffer } from "node:stream/consumers";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { AutomationStep, UploadedFile } from "../../../generated/gateway/types.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { toUploadedFile } from "../../files/uploads/file-rows.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
+import type { ConfigStore } from "../settings/config-store.ts";
+import { settingsNamespace } from "../settings/namespaces.ts";
+import { SkillStore } from "../skills/skill-store.ts";
+import { BLANK, type Document, ownerAudience } from "./index/document.ts";
+import { fileText } from "./text/file-text.ts";
+
+export interface SourcesOptions {
+  readonly storage: Pick<Storage, "query">;
+  readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
+  readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+interface AutomationRow {
+  name: string;
+  definition: string;
+  created_by: string;
+  updated_at: number;
+}
+
+/** Media types whose content is never a text that people search. */
+const NOT_TEXT = /^(image|audio|video|font)\/|^application\/(pdf|zip|gzip)$/;
+/** Maximum size of a character in UTF-8, per UTF-16 code unit. */
+const BYTES_PER_UNIT = 3;
+
+/** Loads the documents of everything except sessions and the journal, which the index thread reads by itself. */
+export class Sources {
+  readonly #options: SourcesOptions;
+
+  constructor(options: SourcesOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Returns the current documents of a source; none if it was deleted.
+   *
+   * @throws GatewayError if the store that has them is unavailable
+   */
+  async load(tenantId: string, source: string): Promise<Document[]> {
+    const [kind, id = ""] = source.split("/");
+    if (kind === "files") return this.#file(tenantId, id);
+    if (kind === "automations") return this.#automation(tenantId, id);
+    // Asking an embedded store that was never used would start it.
+    if (!(await this.#options.store.mayHaveEntries())) return [];
+    return kind === "skills" ? this.#skills(tenantId) : this.#settings(tenantId);
+  }
+
+  async #file(tenantId: string, id: string): Promise<Document[]> {
+    const row = await this.#options.uploads.row(tenantId, id);
+    if (row === null || row.deleted_at !== null) return [];
+    const file = toUploadedFile(row);
+    const audience = row.is_private > 0 ? ownerAudience(row.created_by) : "file:read";
+    const [time, text] = [Date.parse(file.createdAt), await this.#textOf(tenantId, file)];
+    return [{ ...BLANK, type: "file", subject: `files/${id}`, time, audience, userId: row.created_by, title: file.name, text }];
+  }
+
+  /** Returns the beginning of a file; empty unless it is a text. */
+  async #textOf(tenantId: string, file: UploadedFile): Promise<string> {
+    const { uploads, warn } = this.#options;
+    if (file.size === 0 || NOT_TEXT.test(file.mimeType)) return "";
+    const last = Math.min(file.size, LIMITS.searchTextLength * BYTES_PER_UNIT) - 1;
+    try {
+      return fileText(await buffer(uploads.read(tenantId, file, { first: 0, last })));
+    } catch (error) {
+      // An outage is waited for. A single file that cannot be read must not hold up the others.
+      await uploads.objects.check();
+      warn(tenantId, "", "reading a file for the search index failed", error);
+      return "";
+    }
+  }
+
+  async #automation(tenantId: string, id: string): Promise<Document[]> {
+    const sql = "SELECT name, definition, created_by, updated_at FROM automations WHERE id = ?";
+    const rows = await this.#options.storage.query<AutomationRow>({ kind: "registry", tenantId }, sql, [id]);
+    return rows.map(({ name, definition, created_by: userId, updated_at: time }) => {
+      const parsed = JSON.parse(definition) as { agentType?: string; projectId?: string; prompt?: string; steps?: AutomationStep[] };
+      const { agentType = null, projectId = null, prompt = "", steps = [] } = parsed;
+      const text = [prompt, ...steps.map((step) => ("prompt" in step ? step.prompt : "question" in step ? step.question : ""))].join("\n");
+      const subject = `automations/${id}`;
+      return { ...BLANK, type: "automation", subject, time, audience: "automation:read", agentType, projectId, userId, title: name, text };
+    });
+  }
+
+  async #skills(tenantId: string): Promise<Document[]> {
+    const skills = await new SkillStore(await this.#options.store.tenant(tenantId), tenantId).all();
+    return skills.map(({ id, name, description, createdBy, updatedAt }) => ({
+      ...BLANK,
+      type: "skill",
+      subject: `skills/${id}`,
+      time: Date.parse(updatedAt),
+      audience: "skill:read",
+      userId: createdBy,
+      title: name,
+      text: description,
+    }));
+  }
+
+  async #settings(tenantId: string): Promise<Document[]> {
+    const { entries } = await (await this.#options.store.tenant(tenantId)).contents(settingsNamespace(tenantId));
+    return entries.map(({ key, updatedAt }) => ({
+      ...BLANK,
+      type: "setting",
+      subject: `settings/${key}`,
+      time: updatedAt,
+      audience: "config:read",
+      title: key,
+    }));
+  }
+}

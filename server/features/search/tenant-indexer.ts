@@ -1,0 +1,220 @@
+import { existsSync } from "node:fs";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { EmbeddingModel } from "./embedding-model.ts";
+import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
+import type { Document } from "./index/document.ts";
+import type { LazyThread } from "./lazy-thread.ts";
+import { RepeatedTask } from "./repeated-task.ts";
+import type { Sources } from "./sources.ts";
+
+export interface TenantIndexerOptions {
+  readonly storage: Pick<Storage, "layout" | "query" | "transact" | "applyJournal">;
+  readonly thread: LazyThread<IndexCalls>;
+  readonly sources: Pick<Sources, "load">;
+  /** Null if none is configured. */
+  readonly model: EmbeddingModel | null;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Delay between a change and its indexing, in ms. It collects the changes of a busy tenant; a search does not wait for it. */
+const DELAY_MS = 2000;
+/** Delay before something that has failed is tried again, in ms. */
+const RETRY_MS = 30_000;
+/** Maximum time that a search waits for the index, in ms. */
+const PATIENCE_MS = 1000;
+const EMBEDDING_MS = 120_000;
+/** Size from which a tenant gets an index before its first search. A smaller one is indexed while that search waits. */
+const LARGE = { entries: 2000, sessions: 500 };
+
+/** `indexed` is the entry up to which the index is known to be complete. It only saves starting the thread after a restart. */
+const STATE = `
+  SELECT (SELECT coalesce(max(sequence), 0) FROM journal) AS newest, (SELECT coalesce(max(rowid), 0) FROM sessions) AS sessions,
+    (SELECT sequence FROM journal_readers WHERE name = 'search') AS indexed`;
+const NOTE_INDEXED = "INSERT OR REPLACE INTO journal_readers (name, sequence) VALUES ('search', ?)";
+
+/** Decides when the index of a tenant is updated, and supplies what the index thread cannot read by itself. */
+export class TenantIndexer {
+  readonly #tenantId: string;
+  readonly #options: TenantIndexerOptions;
+  readonly #indexing = new RepeatedTask(() => this.#logged("updating the search index failed", () => this.#index()));
+  readonly #embedding = new RepeatedTask(() => this.#logged("embedding texts failed", () => this.#embed()));
+  readonly #stopped = new AbortController();
+  /** Kinds of sources that have failed, and `model`, with the time of the next attempt. */
+  readonly #failed = new Map<string, number>();
+  #timer: { handle: NodeJS.Timeout; dueAt: number } | null = null;
+  /** Result of the last step that left no work. */
+  #reached: StepResult | null = null;
+  #isDamaged = false;
+
+  constructor(tenantId: string, options: TenantIndexerOptions) {
+    this.#tenantId = tenantId;
+    this.#options = options;
+  }
+
+  /** Updates the index soon, if the tenant has one or is large. */
+  schedule(delayMs = DELAY_MS): void {
+    const dueAt = performance.now() + delayMs;
+    if (this.#isStopped || (this.#timer !== null && this.#timer.dueAt <= dueAt)) return;
+    clearTimeout(this.#timer?.handle);
+    const run = async () => {
+      this.#timer = null;
+      const { newest, sessions } = await this.#state();
+      if (this.#exists || newest >= LARGE.entries || sessions >= LARGE.sessions) await this.#indexing.run();
+    };
+    this.#timer = { handle: setTimeout(() => void this.#logged("updating the search index failed", run), delayMs).unref(), dueAt };
+  }
+
+  /** Continues the work that an earlier process has left. */
+  async resume(): Promise<void> {
+    if (!this.#exists) return;
+    const { newest, indexed } = await this.#state();
+    if (this.#isOneOfMany || indexed !== newest) this.schedule();
+  }
+
+  /** Updates the index for a search. Waits only briefly. Returns whether it has everything that was committed before the call. */
+  async catchUp(): Promise<boolean> {
+    await this.#options.storage.applyJournal({ tenantId: this.#tenantId });
+    const { newest } = await this.#state();
+    if (this.#reached?.isSettled === true && this.#reached.sequence === newest && this.#exists) return true;
+    const patience = Promise.withResolvers<void>();
+    // A run that has lasted long is a rebuild, which no search should wait for.
+    const timer = setTimeout(patience.resolve, Math.max(0, PATIENCE_MS - this.#indexing.elapsedMs));
+    await Promise.race([this.#indexing.run(), patience.promise]);
+    clearTimeout(timer);
+    return this.#reached !== null && !this.#reached.isBlocked && this.#reached.sequence >= newest;
+  }
+
+  /** Replaces a damaged index with the next update. */
+  discard(error?: unknown): void {
+    this.#options.warn(this.#tenantId, "", "rebuilding the search index", error);
+    this.#isDamaged = true;
+    this.#reached = null;
+  }
+
+  /** Ends all work. Afterwards no file of the tenant is open. */
+  async stop(): Promise<void> {
+    this.#stopped.abort();
+    clearTimeout(this.#timer?.handle);
+    await Promise.all([this.#indexing.settled(), this.#embedding.settled()]);
+  }
+
+  get #isStopped(): boolean {
+    return this.#stopped.signal.aborted;
+  }
+
+  /** Whether other gateways have indexes of their own. The registry, which all share, then does not tell how far this one is. */
+  get #isOneOfMany(): boolean {
+    return this.#options.storage.layout.hasCopies;
+  }
+
+  get #exists(): boolean {
+    return existsSync(this.#options.storage.layout.searchIndex(this.#tenantId));
+  }
+
+  async #state(): Promise<{ newest: number; sessions: number; indexed: number | null }> {
+    type State = { newest: number; sessions: number; indexed: number | null };
+    const [state] = await this.#options.storage.query<State>({ kind: "registry", tenantId: this.#tenantId }, STATE, []);
+    return state as State;
+  }
+
+  async #index(): Promise<void> {
+    try {
+      await this.#runSteps();
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
+      this.discard(error);
+      await this.#runSteps();
+    }
+    if (this.#reached?.isBlocked === true) this.schedule(RETRY_MS);
+    if (this.#options.model !== null) void this.#embedding.run();
+  }
+
+  /** Runs steps until no work is left. */
+  async #runSteps(): Promise<void> {
+    const { storage, thread } = this.#options;
+    const tenantId = this.#tenantId;
+    let input: Pick<StepRequest, "loaded" | "applied"> = { loaded: [], applied: [] };
+    if (!this.#exists) this.#reached = null;
+    while (!this.#isStopped) {
+      if (this.#isDamaged) {
+        await thread.call("discard", { tenantId });
+        [this.#isDamaged, this.#reached] = [false, null];
+      }
+      const unavailable = [...this.#failed.keys()].filter((kind) => this.#hasFailed(kind));
+      const result = await thread.call("step", { tenantId, ...input, unavailable });
+      if (this.#isDamaged || this.#isStopped) continue;
+      if (result.hasMore) {
+        input = { loaded: await this.#load(result.wanted), applied: await this.#apply(result.behind) };
+        continue;
+      }
+      const isNews = result.isSettled && (this.#reached?.isSettled !== true || this.#reached.sequence !== result.sequence);
+      this.#reached = result;
+      if (isNews && !this.#isOneOfMany)
+        await storage.transact({ kind: "registry", tenantId }, [{ sql: NOTE_INDEXED, params: [result.sequence] }]);
+      return;
+    }
+  }
+
+  async #load(wanted: readonly string[]): Promise<StepRequest["loaded"]> {
+    const loaded: [string, Document[]][] = [];
+    for (const source of wanted) {
+      const [kind = ""] = source.split("/");
+      if (this.#isStopped || this.#hasFailed(kind)) continue;
+      try {
+        loaded.push([source, await this.#options.sources.load(this.#tenantId, source)]);
+      } catch (error) {
+        this.#failed.set(kind, performance.now() + RETRY_MS);
+        this.#options.warn(this.#tenantId, "", "loading resources for the search index failed", error);
+      }
+    }
+    return loaded;
+  }
+
+  async #apply(sessionIds: readonly string[]): Promise<readonly string[]> {
+    const { storage, warn } = this.#options;
+    for (const sessionId of sessionIds) {
+      if (this.#isStopped) break;
+      await storage.applyJournal({ sessionId }).catch((error: unknown) => {
+        // The session is intact, and must not be left out of the index.
+        if (error instanceof StorageError && error.failure === "away") throw error;
+        warn(this.#tenantId, sessionId, "applying the journal failed", error);
+      });
+    }
+    return sessionIds;
+  }
+
+  /** Gives vectors to the documents that have none. Runs beside the indexing, so that a slow model does not delay the words. */
+  async #embed(): Promise<void> {
+    const { thread, model } = this.#options;
+    if (model === null || this.#isStopped) return;
+    if (this.#hasFailed("model")) return this.schedule(RETRY_MS);
+    let vectors: IndexCalls["embed"]["request"]["vectors"] = [];
+    while (!this.#isStopped) {
+      const texts = await thread.call("embed", { tenantId: this.#tenantId, model: model.name, vectors });
+      if (texts.length === 0) return;
+      const signal = AbortSignal.any([this.#stopped.signal, AbortSignal.timeout(EMBEDDING_MS)]);
+      const inputs = texts.map(({ text }) => text);
+      const embedded = await model.embedEach(inputs, signal).catch((error: unknown) => {
+        this.#failed.set("model", performance.now() + RETRY_MS);
+        throw error;
+      });
+      vectors = texts.map(({ id }, at) => [id, embedded[at] ?? null]);
+    }
+  }
+
+  #hasFailed(name: string): boolean {
+    return (this.#failed.get(name) ?? 0) > performance.now();
+  }
+
+  /** Runs work in the background. After a failure, it is tried again later. */
+  async #logged(message: string, work: () => Promise<void>): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      if (this.#isStopped) return;
+      this.#options.warn(this.#tenantId, "", message, error);
+      this.schedule(RETRY_MS);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+import { join } from "node:path";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import type { FindRequest } from "../index/calls.ts";
+import { BLANK, type Document } from "../index/document.ts";
+import { DocumentWriter } from "../index/document-writer.ts";
+import { find } from "../index/find.ts";
+import { changeIndex, readIndex } from "../index/index-file.ts";
+import { suggest } from "../index/suggest.ts";
+import { bracketed } from "./searched-gateway.ts";
+
+const REQUEST = { tenantId: "acme", filter: { audiences: ["file:read"] }, offset: 0, limit: 50, meaning: null };
+
+/** Returns the document of a file. Its position is also its time. */
+export function fileOf(text: string | Partial<Document>, position = 0): Document {
+  const fields = typeof text === "string" ? { text } : text;
+  return { ...BLANK, type: "file", subject: `files/${position}`, time: position, audience: "file:read", ...fields };
+}
+
+/** Creates an index of files, the oldest first. */
+export async function indexTexts(texts: readonly (string | Partial<Document>)[]) {
+  const path = join(await temporaryFolder(), "search.db");
+  const replace = (next: typeof texts) =>
+    changeIndex(path, (index) => {
+      const writer = new DocumentWriter(index);
+      writer.replace("files", next.map(fileOf));
+      writer.finish();
+    });
+  const page = (text: string, request: Partial<FindRequest> = {}) =>
+    readIndex(path, (index) => find(index, { ...REQUEST, text, ...request }));
+  replace(texts);
+  return {
+    path,
+    replace,
+    page,
+    snippets: (text: string) => page(text)?.items.map(({ title, snippet }) => bracketed([...title, ...snippet])),
+    suggest: (text: string) => readIndex(path, (index) => suggest(index, { ...REQUEST, text })),
+  };
+}

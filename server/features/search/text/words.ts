@@ -1,0 +1,64 @@
+import { foldText } from "../../../core/storage/fold-text.ts";
+
+/** A word of a text, or a run of characters of a script that has no spaces between words. */
+export interface Word {
+  /** The word as it is written. */
+  readonly text: string;
+  /** Offset in the text, in UTF-16 code units. */
+  readonly start: number;
+  /** The word without case and accents. */
+  readonly folded: string;
+  readonly isUnspaced: boolean;
+}
+
+/** Korean has spaces, but attaches particles to its words. */
+const UNSPACED_SCRIPTS = ["Han", "Hiragana", "Katakana", "Hangul", "Thai", "Lao", "Khmer", "Myanmar", "Tibetan"];
+/** Includes the marks for long and voiced sounds, which both kinds of kana share. */
+const UNSPACED = `[[${UNSPACED_SCRIPTS.map((name) => `\\p{sc=${name}}`).join("")}ーｰﾞﾟ]&&[\\p{L}\\p{N}]]`;
+const SPACED = `[[\\p{L}\\p{N}]--${UNSPACED}]`;
+/** Repetitions are bounded, because each one takes space on the stack. */
+const WORD = new RegExp(`(${UNSPACED}[${UNSPACED}\\p{M}]{0,9999})|${SPACED}[${SPACED}\\p{M}]{0,9999}|\\p{Extended_Pictographic}`, "gv");
+const ASCII_WORD = /[A-Za-z0-9]+/g;
+const NOT_ASCII = /\P{ASCII}/u;
+/** The Arabic tatweel only stretches a word, and variation selectors only choose a glyph. */
+const IGNORED = /\u0640|\p{Variation_Selector}/gu;
+/** Some characters decompose into spaces and punctuation, such as "½". */
+const ASCII_PUNCTUATION = /[\p{ASCII}--[a-z0-9]]/gv;
+/** Places at which a name in code has a new part: `read|Stream`, `HTTP|Server`, `utf|8`. */
+const PART_BOUNDARY = /(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll}{2})|(?<=\p{L})(?=\p{N})|(?<=\p{N})(?=\p{Lu})/u;
+const MAY_HAVE_PARTS = /.[\p{Lu}\p{N}]/u;
+
+/** Removes case and accents from a word. Pure. */
+export function foldWord(word: string): string {
+  if (!NOT_ASCII.test(word)) return word.toLowerCase();
+  return foldText(word).replace(IGNORED, "").replace(ASCII_PUNCTUATION, "").normalize("NFC");
+}
+
+/** Splits a text into words. Pure. */
+export function* wordsOf(text: string): Generator<Word> {
+  const isAscii = !NOT_ASCII.test(text);
+  for (const match of text.matchAll(isAscii ? ASCII_WORD : WORD)) {
+    const folded = isAscii ? match[0].toLowerCase() : foldWord(match[0]);
+    if (folded !== "") yield { text: match[0], start: match.index, folded, isUnspaced: match[1] !== undefined };
+  }
+}
+
+/** Returns the folded parts of a name like `createReadStream`; none if it has only one. Pure. */
+export function partsOf({ text, isUnspaced }: Word): string[] {
+  if (isUnspaced || !MAY_HAVE_PARTS.test(text)) return [];
+  const parts = text.split(PART_BOUNDARY);
+  return parts.length === 1 ? [] : parts.map(foldWord).filter((part) => part !== "");
+}
+
+/** Returns a name like `c++` or `f#`, if the word is its letter; else null. Pure. */
+export function languageNameOf({ folded, start }: Word, text: string): string | null {
+  if (folded.length !== 1) return null;
+  if (text.startsWith("++", start + 1)) return `${folded}++`;
+  return text[start + 1] === "#" ? `${folded}#` : null;
+}
+
+/** Returns the beginning of a text, without splitting a surrogate pair. Pure. */
+export function beginningOf(text: string, length: number): string {
+  if (text.length <= length) return text;
+  return text.slice(0, (text.codePointAt(length - 1) ?? 0) > 0xffff ? length - 1 : length);
+}

@@ -1,0 +1,67 @@
+import { currentOrigin } from "../../core/request/current-origin.ts";
+import type { Origin } from "../../core/storage/journal-entry.ts";
+
+/** Entry that is written. */
+interface Place {
+  readonly namespace: string;
+  readonly key: string;
+}
+
+/** Number of changes whose origins are kept. The journal needs them within moments. */
+const KEPT = 2000;
+
+/**
+ * Remembers who made the latest changes of this gateway in the configuration store, for their entries in the journal. The store itself knows
+ * only the user, so changes that were made just before a restart are recorded without an address.
+ */
+export class ChangeOrigins {
+  /** By namespace, key and version, the oldest first. */
+  readonly #known = new Map<string, Origin>();
+  /** Writes in progress. The store may report a change before it answers. */
+  readonly #running = new Map<string, Promise<unknown>>();
+
+  /**
+   * Runs a write, and remembers the caller of the current request.
+   *
+   * @param versionsOf returns the new version of each place
+   */
+  async track<Result>(
+    places: readonly Place[],
+    write: () => Promise<Result>,
+    versionsOf: (result: Result) => readonly number[],
+  ): Promise<Result> {
+    const origin = currentOrigin.getStore();
+    if (origin === undefined) return write();
+    const running = write().then((result) => {
+      for (const [index, version] of versionsOf(result).entries()) this.#keep(places[index], version, origin);
+      return result;
+    });
+    const ids = places.map(({ namespace, key }) => idOf(namespace, key));
+    const settled = Promise.allSettled([running, ...ids.map((id) => this.#running.get(id))]);
+    for (const id of ids) this.#running.set(id, settled);
+    void settled.then(() => {
+      for (const id of ids) if (this.#running.get(id) === settled) this.#running.delete(id);
+    });
+    return running;
+  }
+
+  /** Returns the origin of a change; null if this gateway has not made it. */
+  async of({ namespace, key, version }: Place & { readonly version: number }): Promise<Origin | null> {
+    const id = idOf(namespace, key);
+    const known = `${id}\n${version}`;
+    if (!this.#known.has(known)) await this.#running.get(id);
+    return this.#known.get(known) ?? null;
+  }
+
+  #keep(place: Place | undefined, version: number, origin: Origin): void {
+    if (place === undefined) return;
+    this.#known.set(`${idOf(place.namespace, place.key)}\n${version}`, origin);
+    const [oldest] = this.#known.keys();
+    if (this.#known.size > KEPT && oldest !== undefined) this.#known.delete(oldest);
+  }
+}
+
+/** Namespaces and keys contain no control characters. */
+function idOf(namespace: string, key: string): string {
+  return `${namespace}\n${key}`;
+}

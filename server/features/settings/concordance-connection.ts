@@ -1,0 +1,35 @@
+import { ConcordanceClient } from "#concordance-client";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { ChangeReader, type ChangeReaderOptions } from "./change-reader.ts";
+import type { ConnectStore } from "./store-connection.ts";
+
+/** Connects to Concordance with the first call. */
+export function concordanceAt({ addresses, apiKey }: ChangeReaderOptions): ConnectStore {
+  return (onState) => {
+    let before: readonly string[] = [];
+    const history = new ChangeReader({ addresses, apiKey });
+    const client = new ConcordanceClient({
+      addresses,
+      apiKey,
+      timeoutMs: LIMITS.configTimeout,
+      onState: ({ connected, leader, problem }) => {
+        const hasLost = before.some((address) => !connected.includes(address));
+        before = connected;
+        onState({ isReachable: connected.length > 0 && leader !== null, hasLost, problem: problem?.message ?? null });
+      },
+    });
+    return {
+      client,
+      history,
+      position: () => client.status({ consistency: "linearizable" }),
+      async deleteTree(root, temporary) {
+        const { deleteTree } = await import("./delete-tree.ts");
+        await deleteTree({ addresses, apiKey, client, temporary }, root);
+      },
+      close() {
+        history.close();
+        client.close();
+      },
+    };
+  };
+}

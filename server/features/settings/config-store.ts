@@ -1,0 +1,152 @@
+import { access } from "node:fs/promises";
+import { join } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Config } from "../../core/config/environment.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { ALONE, type Gateways } from "../../core/util/gateways.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { ChangeRecorder } from "./change-recorder.ts";
+import { tenantNamespace } from "./namespaces.ts";
+import type { OpenStore } from "./open-store.ts";
+import type { OwnConcordance } from "./own-concordance.ts";
+import { inTime, unavailable } from "./refusals.ts";
+import type { ConnectStore } from "./store-connection.ts";
+import type { TenantConfiguration } from "./tenant-configuration.ts";
+
+export interface ConfigStoreOptions {
+  readonly config: Pick<Config, "concordance" | "dataDir">;
+  /** `ALONE` by default. */
+  readonly gateways?: Gateways;
+  /** Loads the store that a cluster has in place of the embedded Concordance; null without a cluster. */
+  readonly clusterStore?: (() => Promise<ConnectStore>) | null;
+  /** Unix milliseconds. */
+  readonly now: () => number;
+  readonly log: Logger;
+  /** Records every change. */
+  readonly recorder: ChangeRecorder;
+}
+
+/** Folder of the embedded Concordance within the gateway's data folder. */
+export const OWN_FOLDER = "concordance";
+/** Maximum time that a request waits for the embedded Concordance to start, in ms. It can take seconds on a busy machine. */
+const OWN_START_MS = 30_000;
+
+/**
+ * Access to the configuration store. The client is loaded, and the embedded Concordance started, on first use: most development
+ * gateways never need them.
+ */
+export class ConfigStore {
+  readonly #options: ConfigStoreOptions;
+  #opening: Promise<OpenStore> | null = null;
+  #open: OpenStore | null = null;
+  #own: OwnConcordance | null = null;
+  /** Resolves when the embedded Concordance serves again after a purge; null while it is not stopped for one. */
+  #pause: Promise<unknown> | null = null;
+  #isClosed = false;
+
+  constructor(options: ConfigStoreOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the configuration of a tenant. @throws GatewayError CONFIG_UNAVAILABLE, SHUTTING_DOWN */
+  async tenant(tenantId: string): Promise<TenantConfiguration> {
+    if (this.#isClosed) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
+    if (this.#pause !== null) await this.#pause;
+    const open = this.#open ?? (await inTime(this.#opened(), this.#startLimit));
+    return open.tenant(tenantId);
+  }
+
+  /** Returns false if the store has not been created yet, and therefore has no entries. */
+  async mayHaveEntries(): Promise<boolean> {
+    if (this.#opening !== null || !this.#isEmbedded) return true;
+    return (await access(this.#ownFolder).catch(nullIfMissing)) !== null;
+  }
+
+  /**
+   * Removes the configuration of a tenant. The embedded Concordance also erases its history, while requests of other tenants wait. Calls must not
+   * overlap.
+   *
+   * @param temporary path for a temporary file
+   */
+  async purge(tenantId: string, temporary: string): Promise<void> {
+    if (!(await this.mayHaveEntries())) return;
+    const open = await inTime(this.#opened(), this.#startLimit);
+    open.release(tenantId);
+    if (this.#own === null) return open.deleteAll(tenantId, temporary);
+    const erasing = this.#own.erase(tenantNamespace(tenantId));
+    // After a failure, or after the time limit, requests report themselves that the store is unavailable.
+    this.#pause = inTime(
+      erasing.then(() => open.check()),
+      OWN_START_MS,
+    ).catch(() => undefined);
+    await this.#pause;
+    this.#pause = null;
+    await erasing;
+  }
+
+  /** Checks the store for `/ready`. Succeeds if the embedded Concordance was not needed yet. @throws GatewayError CONFIG_UNAVAILABLE */
+  async check(): Promise<void> {
+    if (this.#opening === null && this.#isEmbedded) return;
+    const open = await inTime(this.#opened());
+    await open.check();
+  }
+
+  /** Disconnects, and stops the embedded Concordance. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#open?.close();
+    await this.#own?.close();
+  }
+
+  get #isEmbedded(): boolean {
+    return this.#options.config.concordance === null && !this.#options.clusterStore;
+  }
+
+  get #ownFolder(): string {
+    return join(this.#options.config.dataDir, OWN_FOLDER);
+  }
+
+  /** Time to wait for the embedded Concordance, in ms. Only its first start gets the full time: after a crash it may never serve. */
+  get #startLimit(): number {
+    // In a cluster, opening only loads code.
+    const isSlow = this.#isEmbedded ? !this.#own?.hasFailed : this.#options.gateways?.isCluster;
+    return isSlow ? OWN_START_MS : LIMITS.configTimeout;
+  }
+
+  #opened(): Promise<OpenStore> {
+    this.#opening ??= this.#begin().catch((error: unknown) => {
+      this.#opening = null;
+      if (!this.#isClosed) this.#options.log.error({ error }, "failed to open the configuration store");
+      throw unavailable();
+    });
+    return this.#opening;
+  }
+
+  async #begin(): Promise<OpenStore> {
+    const { gateways = ALONE, now, log, recorder } = this.#options;
+    const { OpenStore } = await import("./open-store.ts");
+    const connect = await this.#connector();
+    if (this.#isClosed) throw unavailable();
+    this.#open = new OpenStore({ connect, gateways, now, log, recorder });
+    return this.#open;
+  }
+
+  async #connector(): Promise<ConnectStore> {
+    const { config, clusterStore } = this.#options;
+    if (config.concordance === null && clusterStore) return clusterStore();
+    const { concordanceAt } = await import("./concordance-connection.ts");
+    return concordanceAt(config.concordance ?? (await this.#startOwn()));
+  }
+
+  async #startOwn(): Promise<{ addresses: readonly string[]; apiKey: string }> {
+    if (this.#own === null) {
+      const { OwnConcordance } = await import("./own-concordance.ts");
+      const { ownKeys } = await import("./own-keys.ts");
+      const keys = await ownKeys(`${this.#ownFolder}-keys.json`);
+      if (this.#isClosed) throw unavailable();
+      this.#own = new OwnConcordance({ folder: this.#ownFolder, keys, log: this.#options.log });
+    }
+    return { addresses: [await this.#own.address], apiKey: this.#own.apiKey };
+  }
+}

@@ -1,0 +1,111 @@
+import { createHash } from "node:crypto";
+import type { Entry, EntryAddress, Operation } from "#concordance-client";
+import { LIMITS } from "../../../generated/concordance/limits.ts";
+import { LIMITS as GATEWAY_LIMITS } from "../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import type { TenantConfiguration } from "./tenant-configuration.ts";
+
+/** All entries of a namespace, as one object. */
+export interface EntryDocument {
+  readonly values: Record<string, unknown>;
+  /** Derived from all keys and versions. */
+  readonly etag: string;
+}
+
+const { pattern, minLength, maxBytes } = SCALARS.ConfigKey;
+const KEY = new RegExp(pattern);
+/** Entry that every change of the whole document writes, to detect concurrent changes. Lies below the document's namespace, so it is not listed. */
+const GUARD = { below: "document", key: "changed" } as const;
+
+/** Reads a namespace. @throws GatewayError CONFIG_UNAVAILABLE; MESSAGE_TOO_LARGE beyond `listBytes` */
+export async function readDocument(tenant: TenantConfiguration, namespace: string): Promise<EntryDocument> {
+  return documentOf((await tenant.contents(namespace, GATEWAY_LIMITS.listBytes)).entries);
+}
+
+/**
+ * Converts a patch of a document to store operations. A null value deletes its key.
+ *
+ * @param patch new values by key
+ * @param at JSON Pointer to the patch in the request
+ * @param most maximum number of keys
+ * @throws GatewayError INVALID_MESSAGE
+ */
+export function patchOperations(
+  namespace: string,
+  patch: Readonly<Record<string, unknown>>,
+  at: string,
+  most: number,
+): Exclude<Operation, { op: "check" }>[] {
+  const entries = Object.entries(patch);
+  if (entries.length > most) throw invalidField(at, `must have at most ${most} keys`);
+  return entries.map(([key, value]) => {
+    if (key.length < minLength || Buffer.byteLength(key) > maxBytes || !KEY.test(key)) {
+      throw invalidField(
+        `${at}/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`,
+        `must have a key of 1 to ${maxBytes} bytes without control characters`,
+      );
+    }
+    return value === null ? { op: "delete", namespace, key } : { op: "set", namespace, key, value };
+  });
+}
+
+/**
+ * Changes a document atomically.
+ *
+ * @param isExpected decides whether the current document may be changed; any may by default. The write fails if the document was
+ *   changed since: by another change of the whole, in an entry that is written, or in as many of the others as fit into one batch of
+ *   the store. A new entry that `config/*` added, and that is not written here, is not detected.
+ * @throws GatewayError VERSION_CONFLICT, INVALID_MESSAGE, CONFIG_UNAVAILABLE
+ */
+export async function patchDocument(
+  tenant: TenantConfiguration,
+  namespace: string,
+  operations: readonly Exclude<Operation, { op: "check" }>[],
+  actor: string,
+  isExpected?: (current: EntryDocument) => void,
+): Promise<EntryDocument> {
+  const guard = { namespace: `${namespace}/${GUARD.below}`, key: GUARD.key };
+  const steps = isExpected === undefined ? operations : await conditional(tenant, namespace, operations, guard, isExpected);
+  if (operations.length > 0) await tenant.batch(withGuard(steps, guard), actor).catch(changedSince);
+  return readDocument(tenant, namespace);
+}
+
+async function conditional(
+  tenant: TenantConfiguration,
+  namespace: string,
+  operations: readonly Exclude<Operation, { op: "check" }>[],
+  guard: EntryAddress,
+  isExpected: (current: EntryDocument) => void,
+): Promise<readonly Operation[]> {
+  // Read the guard first: a later change either shows in the document that is read next, or changes the guard.
+  const [changed] = await tenant.readNow([guard]);
+  const { entries } = await tenant.contents(namespace, GATEWAY_LIMITS.listBytes);
+  isExpected(documentOf(entries));
+  const versions = new Map(entries.map(({ key, version }) => [key, version]));
+  const writes = operations.map((operation) => ({ ...operation, cas: versions.get(operation.key) ?? 0 }));
+  for (const { key } of operations) versions.delete(key);
+  const unchanged = { op: "set" as const, ...guard, value: null, cas: changed?.version ?? 0 };
+  const checks = [...versions].map(([key, cas]) => ({ op: "check" as const, namespace, key, cas }));
+  return [unchanged, ...checks.slice(0, LIMITS.batchOperations - writes.length - 1), ...writes];
+}
+
+/** Adds an operation that writes the guard. */
+function withGuard(operations: readonly Operation[], guard: EntryAddress): readonly Operation[] {
+  const isThere = operations.some(({ namespace, key }) => namespace === guard.namespace && key === guard.key);
+  return isThere ? operations : [...operations, { op: "set", ...guard, value: null }];
+}
+
+function documentOf(entries: readonly Entry[]): EntryDocument {
+  const digest = createHash("sha256").update(JSON.stringify(entries.map(({ key, version }) => [key, version])));
+  // Do not assign properties: a key may be `__proto__`.
+  return { values: Object.fromEntries(entries.map(({ key, value }) => [key, value])), etag: `"${digest.digest("base64url")}"` };
+}
+
+/** Reports a conflict in any entry as a conflict of the whole document. */
+function changedSince(error: unknown): never {
+  if (error instanceof GatewayError && error.code === "VERSION_CONFLICT") {
+    throw new GatewayError("VERSION_CONFLICT", "The entries have changed since they were read. Read them again.");
+  }
+  throw error;
+}

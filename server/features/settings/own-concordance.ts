@@ -1,0 +1,129 @@
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import { setTimeout as delay } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import type { Logger } from "../../core/observability/logger.ts";
+import { KeptProcess } from "../../core/util/kept-process.ts";
+import { logChildLine } from "./child-log.ts";
+import type { OwnKeys } from "./own-keys.ts";
+
+export interface OwnConcordanceOptions {
+  /** Data folder. */
+  readonly folder: string;
+  readonly keys: OwnKeys;
+  readonly log: Logger;
+}
+
+/** The program, flag and variables that `concordance/main.ts` starts; run directly, it spares every gateway a second start. */
+const PROGRAM = ["--max-semi-space-size=2", fileURLToPath(new URL("../../../concordance/serve.js", import.meta.url))];
+/** The program that runs the commands of Concordance. */
+export const COMMANDS = fileURLToPath(new URL("../../../concordance/main.ts", import.meta.url));
+export const NODE_ID = "gateway";
+const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "131072", MALLOC_TRIM_THRESHOLD_: "131072" };
+const LISTENS = / listens on http:\/\/(\S+)/;
+/** Initial listening address: any free port on loopback. */
+const ANYWHERE = "127.0.0.1:0";
+/** Interval of readiness checks, in ms. */
+const READY_PAUSE_MS = 50;
+
+/**
+ * Embedded Concordance: a single node in a child process on a loopback port. It is restarted if it exits. It shuts down with the
+ * gateway, even if that is killed, because its standard input closes.
+ */
+export class OwnConcordance {
+  readonly #options: OwnConcordanceOptions;
+  readonly #listening = Promise.withResolvers<string>();
+  #process: KeptProcess;
+  #isClosed = false;
+  /** Reused by restarts, so that clients can reconnect. */
+  #address = ANYWHERE;
+
+  /** Starts the process. */
+  constructor(options: OwnConcordanceOptions) {
+    this.#options = options;
+    this.#listening.promise.catch(() => undefined);
+    this.#process = this.#keep();
+  }
+
+  /** Resolves with `host:port` once the node is ready. Rejects if it is closed first. */
+  get address(): Promise<string> {
+    return this.#listening.promise;
+  }
+
+  /** Whether the process has ever crashed. */
+  get hasFailed(): boolean {
+    return this.#process.hasFailed;
+  }
+
+  /** API key for its clients. */
+  get apiKey(): string {
+    return this.#options.keys.apiKey;
+  }
+
+  /** Shuts the process down, or kills it after a time limit. Resolves when it has exited. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#listening.reject(new Error("The embedded Concordance was closed."));
+    await this.#process.close();
+  }
+
+  /** Removes a namespace with its history from the node's files. Stops the node, and resolves when it is ready again. Calls must not overlap. */
+  async erase(namespace: string): Promise<void> {
+    await this.#process.close();
+    try {
+      const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
+      const args = [COMMANDS, "erase", "--data-dir", this.#options.folder, namespace];
+      await promisify(execFile)(process.execPath, args, { env: { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } });
+    } finally {
+      if (!this.#isClosed) this.#process = this.#keep();
+    }
+    await this.#resolveWhenReady(this.#address);
+  }
+
+  #keep(): KeptProcess {
+    return new KeptProcess({
+      start: () => this.#start(),
+      onExit: (how) => this.#options.log.warn({ how }, "embedded Concordance exited, restarting it"),
+    });
+  }
+
+  /** Waits until the node has a leader: a node that only listens would delay calls. */
+  async #resolveWhenReady(address: string): Promise<void> {
+    const signal = this.#process.closing;
+    const isReady = () =>
+      fetch(`http://${address}/api/v1/ready`, { signal })
+        .then(({ ok }) => ok)
+        .catch(() => false);
+    while (!signal.aborted && !(await isReady())) await delay(READY_PAUSE_MS, undefined, { ref: false });
+    this.#listening.resolve(address);
+  }
+
+  #start(): ChildProcess {
+    const { folder, keys, log } = this.#options;
+    const args = ["--node-id", NODE_ID, "--bootstrap", "--listen", this.#address, "--data-dir", folder];
+    const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
+    const child = spawn(process.execPath, [...PROGRAM, ...args, "--log-level", "warn", "--until-stdin-ends"], {
+      // Drop variables that are meant for other Concordance nodes. Pass the keys by the environment, as arguments are public.
+      env: {
+        ...{ PATH, HOME, TMPDIR, NODE_COMPILE_CACHE, ...ALLOCATOR },
+        CONCORDANCE_API_KEY: keys.apiKey,
+        CONCORDANCE_AGENT_API_KEY: keys.agentKey,
+        CONCORDANCE_PEER_KEY: keys.peerKey,
+      },
+      stdio: ["pipe", "pipe", "pipe"],
+      // A process group of its own: Ctrl-C in a terminal must only reach the gateway, which then shuts this process down.
+      detached: true,
+    });
+    // The process may exit before it reads the end of its input.
+    child.stdin.on("error", () => undefined);
+    createInterface({ input: child.stdout }).on("line", (line) => {
+      const address = LISTENS.exec(line)?.[1];
+      if (address === undefined) return;
+      this.#address = address;
+      void this.#resolveWhenReady(address);
+    });
+    createInterface({ input: child.stderr }).on("line", (line) => logChildLine(log, line));
+    return child;
+  }
+}

@@ -1,0 +1,19 @@
+import type { Project } from "../../../../generated/gateway/types.ts";
+import type { ConfigStore } from "../config-store.ts";
+import { projectNamespace } from "../namespaces.ts";
+
+/**
+ * Returns what new sessions of a project have unless they say otherwise; nothing if the project does not exist.
+ *
+ * @throws GatewayError CONFIG_UNAVAILABLE
+ */
+export async function projectDefaults(
+  store: Pick<ConfigStore, "tenant">,
+  tenantId: string,
+  projectId: string,
+): Promise<Pick<Project, "agentType" | "repository">> {
+  const tenant = await store.tenant(tenantId);
+  const { entry } = await tenant.read(projectNamespace(tenantId, projectId), "project");
+  const { agentType, repository } = (entry?.value ?? {}) as Partial<Project>;
+  return { ...(agentType === undefined ? {} : { agentType }), ...(repository === undefined ? {} : { repository }) };
+}

@@ -1,0 +1,29 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { startTimeLimit } from "./time-limit.ts";
+
+export function unavailable(): GatewayError {
+  return new GatewayError("CONFIG_UNAVAILABLE", "The configuration store is unavailable. Retry later.");
+}
+
+export function compacted(): GatewayError {
+  return new GatewayError(
+    "COMPACTED",
+    "The changes since this revision were compacted. Read the entries again and subscribe from the revision returned.",
+  );
+}
+
+export function noEntry(): GatewayError {
+  return new GatewayError("NOT_FOUND", "The entry does not exist.");
+}
+
+/** @throws GatewayError CONFIG_UNAVAILABLE when it takes longer than `limit`, in ms */
+export async function inTime<Result>(work: Promise<Result>, limit: number = LIMITS.configTimeout): Promise<Result> {
+  const { promise, reject } = Promise.withResolvers<never>();
+  const cancel = startTimeLimit(limit, () => reject(unavailable()));
+  try {
+    return await Promise.race([work, promise]);
+  } finally {
+    cancel();
+  }
+}

@@ -1,0 +1,37 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type * as rest from "../../../../generated/gateway/operations.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { checkIfMatch, isConditional } from "../../../core/request/etag.ts";
+import { actorOf } from "../actor.ts";
+import type { ConfigStore } from "../config-store.ts";
+import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
+import { locate } from "../scopes.ts";
+
+/** `/api/v1/settings`: settings of the tenant. */
+export class SettingsOperations implements rest.TenantSettingsOperations<Call> {
+  readonly #store: ConfigStore;
+
+  constructor(store: ConfigStore) {
+    this.#store = store;
+  }
+
+  async read(_input: rest.TenantSettingsReadInput, { membership }: Call) {
+    const { namespace } = locate({ scope: "tenant" }, membership, "read");
+    const { values, etag } = await readDocument(await this.#store.tenant(membership.tenantId), namespace);
+    return { status: 200, headers: { etag }, body: { settings: values } } as const;
+  }
+
+  async update({ body, ifMatch }: rest.TenantSettingsUpdateInput, { membership }: Call) {
+    const { namespace } = locate({ scope: "tenant" }, membership, "write");
+    const operations = patchOperations(namespace, body.settings, "/settings", LIMITS.configPatchKeys);
+    const isExpected = (current: { etag: string }) => checkIfMatch(ifMatch, current.etag, "The settings");
+    const { values, etag } = await patchDocument(
+      await this.#store.tenant(membership.tenantId),
+      namespace,
+      operations,
+      actorOf(membership),
+      isConditional(ifMatch) ? isExpected : undefined,
+    );
+    return { status: 200, headers: { etag }, body: { settings: values } } as const;
+  }
+}

@@ -1,0 +1,138 @@
+import { createHash } from "node:crypto";
+import { dirname } from "node:path";
+import type { Layout } from "../../core/storage/layout.ts";
+import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
+import { removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { openInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { readPacked } from "./archive.ts";
+import { withExclusions } from "./git-exclusions.ts";
+import { SKILL_FILE } from "./skill-file.ts";
+import type { SkillRecord } from "./skill-store.ts";
+
+export interface PlacementOptions {
+  readonly layout: Layout;
+  readonly tenantId: string;
+  readonly sessionId: string;
+  /** Folder of the workspace in which the agent looks for skills. */
+  readonly folder: string;
+  readonly warn: (message: string, error: unknown) => void;
+}
+
+const EXCLUDE = ".git/info/exclude";
+
+/**
+ * Makes a workspace contain exactly the given skills, beside those of its repository and of its users, which stay unchanged. A placed
+ * skill belongs to the session as soon as somebody changes its `SKILL.md`.
+ *
+ * A list outside of the workspace says what was placed. It is written before the files, so that a killed gateway leaves none behind.
+ */
+export async function placeSkills(skills: readonly SkillRecord[], options: PlacementOptions): Promise<void> {
+  const { layout, sessionId, warn } = options;
+  const workspace = layout.workspace(sessionId);
+  const earlier = await readPlacedSkills(layout, sessionId);
+  if (earlier.length === 0 && skills.length === 0) return;
+  const folder = skills.length === 0 ? options.folder : await realFolder(workspace, options.folder);
+  const kept: PlacedSkill[] = [];
+  for (const placed of earlier) {
+    const isWanted = skills.some(({ name, hash }) => placed.folder === `${folder}/${name}` && placed.hash === hash);
+    if (isWanted && (await hashOf(workspace, `${placed.folder}/${SKILL_FILE}`)) !== null) kept.push(placed);
+    else await removeSkill(workspace, placed);
+  }
+  const added: PlacedSkill[] = [];
+  for (const skill of skills) {
+    const target = `${folder}/${skill.name}`;
+    if (kept.some((placed) => placed.folder === target) || (await hashOf(workspace, `${target}/${SKILL_FILE}`)) !== null) continue;
+    try {
+      added.push(await described(skill, target, layout.skill(options.tenantId, skill.hash)));
+    } catch (error) {
+      warn("failed to read a skill", error);
+    }
+  }
+  const placed = [...kept, ...added];
+  await writePlacedSkills(layout, sessionId, placed);
+  await excludeFromGit(
+    workspace,
+    placed.map((skill) => skill.folder),
+  );
+  // Read each archive again: together, their files could fill the memory.
+  for (const { folder: target, hash } of added) {
+    // Somebody may have deleted the skill in the meantime.
+    await writeSkill(workspace, target, layout.skill(options.tenantId, hash)).catch((error: unknown) =>
+      warn("failed to place a skill", error),
+    );
+  }
+}
+
+/** Returns the entry of a skill in the list of placed skills. */
+async function described({ name, description, hash }: SkillRecord, folder: string, archive: string): Promise<PlacedSkill> {
+  const files = Object.fromEntries((await readPacked(archive)).map(({ path, content }) => [path, sha256(content)]));
+  return { name, description, folder, hash, files };
+}
+
+/** Writes the files that do not exist yet. The last one is that which makes the folder a skill. */
+async function writeSkill(workspace: string, folder: string, archive: string): Promise<void> {
+  const inOrder = (await readPacked(archive)).sort((left, right) => Number(left.path === SKILL_FILE) - Number(right.path === SKILL_FILE));
+  for (const { path, content, isExecutable } of inOrder) {
+    const target = `${folder}/${path}`;
+    if ((await resolveInside(workspace, target)) === null)
+      await writeWorkspaceFile(workspace, target, content, isExecutable ? 0o755 : 0o644);
+  }
+}
+
+/** Removes the files of a skill that nobody has changed, and the folders that are empty then. */
+async function removeSkill(workspace: string, { folder, files }: PlacedSkill): Promise<void> {
+  const main = await hashOf(workspace, `${folder}/${SKILL_FILE}`);
+  if (main !== null && main !== files[SKILL_FILE]) return;
+  for (const [path, hash] of Object.entries(files)) {
+    const target = `${folder}/${path}`;
+    if ((await hashOf(workspace, target)) === hash) await removeFromWorkspace(workspace, target, "file", "folders");
+  }
+  const folders = new Set([folder, ...Object.keys(files).map((path) => dirname(`${folder}/${path}`))].flatMap(withParents));
+  for (const path of [...folders].sort((left, right) => right.length - left.length)) {
+    await removeFromWorkspace(workspace, path, "folder", "folders");
+  }
+}
+
+/** Returns a folder and all folders above it, up to the workspace. */
+function withParents(folder: string): string[] {
+  const names = folder.split("/");
+  return names.map((_, index) => names.slice(0, index + 1).join("/"));
+}
+
+/** Returns the path of a folder with all links resolved, relative to the workspace. Creates it if necessary. */
+async function realFolder(workspace: string, folder: string): Promise<string> {
+  const real = await withFolder(workspace, folder, { createsFolders: true }, async (_folder, path) => path);
+  if (real === null) throw new Error("The folder for skills was removed while it was created.");
+  return real;
+}
+
+async function excludeFromGit(workspace: string, folders: readonly string[]): Promise<void> {
+  if (!(await statWorkspaceEntry(workspace, ".git"))?.isDirectory()) return;
+  // Keep the bytes of the other lines, whatever their encoding is.
+  const text = (await contentOf(workspace, EXCLUDE))?.toString("latin1") ?? "";
+  const changed = withExclusions(
+    text,
+    folders.map((folder) => Buffer.from(folder).toString("latin1")),
+  );
+  if (changed !== text) await writeWorkspaceFile(workspace, EXCLUDE, Buffer.from(changed, "latin1"));
+}
+
+/** Returns the hash of a file of the workspace; null if it does not exist. */
+async function hashOf(workspace: string, path: string): Promise<string | null> {
+  const content = await contentOf(workspace, path);
+  return content === null ? null : sha256(content);
+}
+
+async function contentOf(workspace: string, path: string): Promise<Buffer | null> {
+  const file = await openInside(workspace, path);
+  if (file === null) return null;
+  try {
+    return await file.readFile();
+  } finally {
+    await file.close();
+  }
+}
+
+function sha256(content: Uint8Array): string {
+  return createHash("sha256").update(content).digest("hex");
+}

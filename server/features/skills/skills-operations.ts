@@ -1,0 +1,148 @@
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { Skill } from "../../../generated/gateway/types.ts";
+import { canonicalId, requirePermission } from "../../core/request/authorize.ts";
+import type { Call } from "../../core/request/call.ts";
+import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { contentDisposition } from "../../files/uploads/file-name.ts";
+import { actorOf } from "../settings/actor.ts";
+import { noProject } from "../settings/project-checks.ts";
+import { listPacked, readPacked } from "./archive.ts";
+import { SKILL_FILE } from "./skill-file.ts";
+import type { SkillFiles } from "./skill-files.ts";
+import type { Scope } from "./skill-settings.ts";
+import type { StoredSkill } from "./skill-store.ts";
+import type { SkillChange, SkillsService } from "./skills-service.ts";
+import { uploadedSkill } from "./uploaded-skill.ts";
+
+export interface SkillsOperationsOptions {
+  readonly skills: SkillsService;
+  /** Finds the session of a scope. @throws GatewayError SESSION_NOT_FOUND */
+  readonly sessions: { find(tenantId: string, sessionId: string): Promise<{ readonly record: { readonly projectId: string | null } }> };
+  /** Whether a tenant has a project. */
+  readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
+}
+
+/** `/api/v1/skills` */
+export class SkillsOperations implements rest.SkillsOperations<Call> {
+  readonly #options: SkillsOperationsOptions;
+  /** Uploads that are read. Only one is at a time, because its files are in memory. */
+  readonly #reading = new SerialQueue();
+
+  constructor(options: SkillsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async list({ limit, cursor, ...given }: rest.SkillsListInput, { membership }: Call) {
+    const scope = await this.#scope(given, membership, "read");
+    return { status: 200, body: await this.#options.skills.list(membership.tenantId, scope, limit, cursor) } as const;
+  }
+
+  async create({ body }: rest.SkillsCreateInput, call: Call) {
+    const id = await call.resourceId();
+    const { skill, version } = await this.#withUpload(body, (files) =>
+      this.#options.skills.create(changeBy(call), call.membership.userId, id, files),
+    );
+    const headers = { location: `/api/v1/skills/${skill.id}`, etag: etagOf(version) };
+    return { status: 201, headers, body: seenFromTenant(skill) } as const;
+  }
+
+  async read({ skillId }: rest.SkillsReadInput, { membership: { tenantId } }: Call) {
+    const { skills } = this.#options;
+    const { skill, version } = await skills.find(tenantId, canonicalId(skillId));
+    const archive = skills.archiveOf(tenantId, skill);
+    const [instructions] = await readPacked(archive, (path) => path === SKILL_FILE);
+    const body = { ...seenFromTenant(skill), text: instructions?.content.toString() ?? "", files: await listPacked(archive) };
+    return { status: 200, headers: { etag: etagOf(version) }, body } as const;
+  }
+
+  async replace({ skillId, body, ifMatch }: rest.SkillsReplaceInput, call: Call) {
+    const id = canonicalId(skillId);
+    // Do not read an upload for nothing.
+    checkVersion(ifMatch)(await this.#options.skills.find(call.membership.tenantId, id));
+    const { skill, version } = await this.#withUpload(body, (files) =>
+      this.#options.skills.replace(changeBy(call), id, files, checkVersion(ifMatch)),
+    );
+    return { status: 200, headers: { etag: etagOf(version) }, body: seenFromTenant(skill) } as const;
+  }
+
+  async delete({ skillId, ifMatch }: rest.SkillsDeleteInput, call: Call) {
+    await this.#options.skills.delete(changeBy(call), canonicalId(skillId), checkVersion(ifMatch));
+    return { status: 204 } as const;
+  }
+
+  async content({ skillId }: rest.SkillsContentInput, { membership: { tenantId } }: Call) {
+    const { skills } = this.#options;
+    const { skill } = await skills.find(tenantId, canonicalId(skillId));
+    const archive = skills.archiveOf(tenantId, skill);
+    const headers = {
+      "content-disposition": contentDisposition("attachment", `${skill.name}.zip`),
+      "content-length": String((await stat(archive)).size),
+    };
+    return { status: 200, headers, contentType: "application/zip", body: createReadStream(archive) } as const;
+  }
+
+  enable(input: rest.SkillsEnableInput, call: Call) {
+    return this.#enable(input, call, true);
+  }
+
+  disable(input: rest.SkillsDisableInput, call: Call) {
+    return this.#enable(input, call, false);
+  }
+
+  reset(input: rest.SkillsResetInput, call: Call) {
+    return this.#enable(input, call, null);
+  }
+
+  async #enable({ skillId, body }: rest.SkillsEnableInput, call: Call, enabled: boolean | null) {
+    await this.#options.skills.find(call.membership.tenantId, canonicalId(skillId));
+    const scope = await this.#scope(body, call.membership, "write");
+    return { status: 200, body: await this.#options.skills.enable(changeBy(call), canonicalId(skillId), scope, enabled) } as const;
+  }
+
+  /**
+   * Finds the scope that a request names.
+   *
+   * @throws GatewayError FORBIDDEN, SESSION_NOT_FOUND, NOT_FOUND, INVALID_MESSAGE if it names two
+   */
+  async #scope(
+    { projectId, sessionId }: { projectId?: string; sessionId?: string },
+    membership: Membership,
+    access: "read" | "write",
+  ): Promise<Scope> {
+    const { tenantId } = membership;
+    if (sessionId !== undefined) {
+      if (projectId !== undefined) throw invalidField("/projectId", "must not be given together with sessionId");
+      requirePermission(membership, `session:${access}`);
+      const { record } = await this.#options.sessions.find(tenantId, canonicalId(sessionId));
+      return { sessionId: canonicalId(sessionId), ...(record.projectId === null ? {} : { projectId: record.projectId }) };
+    }
+    if (projectId !== undefined) {
+      requirePermission(membership, `project:${access}`);
+      if (!(await this.#options.hasProject(tenantId, canonicalId(projectId)))) throw noProject("");
+      return { projectId: canonicalId(projectId) };
+    }
+    if (access === "write") requirePermission(membership, "skill:manage", "The change affects the whole tenant. ");
+    return {};
+  }
+
+  #withUpload<T>(body: rest.SkillsCreateInput["body"], use: (files: SkillFiles) => Promise<T>): Promise<T> {
+    return this.#reading.run("", async () => use(await uploadedSkill(body)));
+  }
+}
+
+function changeBy({ membership }: Call): SkillChange {
+  return { tenantId: membership.tenantId, actor: actorOf(membership) };
+}
+
+function checkVersion(ifMatch: string | undefined): (current: StoredSkill) => void {
+  return ({ version }) => checkIfMatch(ifMatch, etagOf(version), "The skill");
+}
+
+function seenFromTenant(skill: StoredSkill["skill"]): Skill {
+  return { ...skill, enabledBy: "tenant" };
+}

@@ -1,0 +1,46 @@
+import type { SkillsFolder } from "../../agents/skills-folder.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
+import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
+import { placeSkills } from "./placement.ts";
+import { SKILL_FILE } from "./skill-file.ts";
+import type { SkillsService } from "./skills-service.ts";
+
+export interface SkillsProvisionOptions {
+  readonly skills: Pick<SkillsService, "enabledIn">;
+  readonly layout: Layout;
+  readonly folderOf: (agentType: string) => SkillsFolder;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/**
+ * Creates the source that places the enabled skills of a session in its workspace, and tells agents about them that do not look for skills.
+ * If it fails, the agent starts with the skills that it had before.
+ */
+export function skillsProvision({ skills, layout, folderOf, warn }: SkillsProvisionOptions): ProvisionSource {
+  return async ({ tenantId, session }) => {
+    const { id: sessionId, agentType, projectId } = session;
+    const { path, isRead } = folderOf(agentType);
+    const report = (message: string, error: unknown) => warn(tenantId, sessionId, message, error);
+    let known: readonly { name: string; description: string; folder: string }[];
+    try {
+      const enabled = await skills.enabledIn(tenantId, { sessionId, ...(projectId === null ? {} : { projectId }) });
+      await placeSkills(enabled, { layout, tenantId, sessionId, folder: path, warn: report });
+      known = enabled.map(({ name, description }) => ({ name, description, folder: `${path}/${name}` }));
+    } catch (error) {
+      report("failed to update the skills of a session", error);
+      known = await readPlacedSkills(layout, sessionId);
+    }
+    return isRead ? {} : { instructions: instructionsFor(known) };
+  };
+}
+
+/** Returns the text that tells an agent about skills; empty if there are none. */
+function instructionsFor(skills: readonly { name: string; description: string; folder: string }[]): string {
+  if (skills.length === 0) return "";
+  const lines = skills.map(({ name, description, folder }) => `- ${name} (${folder}/${SKILL_FILE}): ${description.replace(/\s+/g, " ")}`);
+  const opening =
+    "You have skills: instructions for certain tasks, in files of your working directory. When a task matches the description of a skill, " +
+    "read its file first, and follow it. Paths in it are relative to its folder.";
+  return [opening, "", ...lines].join("\n");
+}

@@ -1,0 +1,209 @@
+import { access } from "node:fs/promises";
+import type { Skill } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import type { Queue } from "../../core/util/serial-queue.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { ConfigStore } from "../settings/config-store.ts";
+import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
+import { SkillArchives } from "./skill-archives.ts";
+import type { SkillFiles } from "./skill-files.ts";
+import { changeSetting, type Scope, seenFrom } from "./skill-settings.ts";
+import { type SkillRecord, SkillStore, type StoredSkill } from "./skill-store.ts";
+
+export interface SkillsServiceOptions {
+  readonly store: ConfigStore;
+  /** Runs changes of a tenant one after the other: an archive must not be removed while another skill with the same files is added. */
+  readonly changes: Queue;
+  readonly layout: Layout;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  /** Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** Maker of a change. */
+export interface SkillChange {
+  readonly tenantId: string;
+  /** See `actorOf`. */
+  readonly actor: string;
+}
+
+/** Number of attempts to apply an unconditional change that conflicts with others. */
+const ATTEMPTS = 10;
+
+/**
+ * The skills of all tenants: their records are in the configuration store, their files on the disk. All methods throw GatewayError
+ * CONFIG_UNAVAILABLE if the store is unavailable.
+ */
+export class SkillsService {
+  readonly #options: SkillsServiceOptions;
+  readonly #archives: SkillArchives;
+  readonly #changes: Queue;
+
+  constructor(options: SkillsServiceOptions) {
+    this.#options = options;
+    this.#changes = options.changes;
+    const usedHashes = async (tenantId: string) => new Set((await (await this.#skills(tenantId)).all()).map(({ hash }) => hash));
+    this.#archives = new SkillArchives({ layout: options.layout, usedHashes, warn: options.warn });
+  }
+
+  /** Returns a page of skills as a scope sees them. @throws GatewayError INVALID_MESSAGE for an invalid cursor */
+  async list(
+    tenantId: string,
+    scope: Scope,
+    limit: number,
+    cursor: string | undefined,
+  ): Promise<{ items: Skill[]; nextCursor: string | null }> {
+    const tenant = await this.#tenant(tenantId);
+    const { skills, nextCursor } = await new SkillStore(tenant, tenantId).list(limit, cursor);
+    return { items: await seenFrom(tenant, tenantId, scope, skills), nextCursor };
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  async find(tenantId: string, id: string): Promise<StoredSkill> {
+    const found = await (await this.#skills(tenantId)).find(id);
+    if (found === null) throw new GatewayError("NOT_FOUND", "The skill does not exist.");
+    return found;
+  }
+
+  /** Returns the path of the archive with the files of a skill. */
+  archiveOf(tenantId: string, { hash }: Pick<SkillRecord, "hash">): string {
+    return this.#options.layout.skill(tenantId, hash);
+  }
+
+  /**
+   * Adds a skill.
+   *
+   * @param id the skill with this ID is returned if a request with the same `Idempotency-Key` has added it before
+   * @throws GatewayError CONFLICT if a skill has the same name
+   */
+  create({ tenantId, actor }: SkillChange, createdBy: string, id: string, files: SkillFiles): Promise<StoredSkill> {
+    return this.#changes.run(tenantId, () =>
+      this.#archives.add(tenantId, files, null, async (hash) => {
+        const skills = await this.#skills(tenantId);
+        const at = this.#instant();
+        const skill = { id, ...files.header, size: sizeOf(files), hash, enabled: false, createdAt: at, createdBy, updatedAt: at };
+        try {
+          return { skill, version: await skills.create(skill, actor) };
+        } catch (error) {
+          const existing = error instanceof GatewayError && error.code === "VERSION_CONFLICT" ? await skills.find(id) : null;
+          if (existing === null) throw error;
+          return existing;
+        }
+      }),
+    );
+  }
+
+  /**
+   * Replaces the files of a skill.
+   *
+   * @param check throws if the current version must not be changed
+   * @throws GatewayError NOT_FOUND, CONFLICT if another skill has the new name
+   */
+  replace(change: SkillChange, id: string, files: SkillFiles, check: (current: StoredSkill) => void): Promise<StoredSkill> {
+    const { tenantId } = change;
+    return this.#changes.run(tenantId, async () => {
+      const { skill } = await this.find(tenantId, id);
+      return this.#archives.add(tenantId, files, skill.hash, (hash) =>
+        this.#update(change, id, { ...files.header, size: sizeOf(files), hash }, check),
+      );
+    });
+  }
+
+  /** Deletes a skill. @param check see `replace` @throws GatewayError NOT_FOUND */
+  delete({ tenantId, actor }: SkillChange, id: string, check: (current: StoredSkill) => void): Promise<void> {
+    return this.#changes.run(tenantId, async () => {
+      const skills = await this.#skills(tenantId);
+      const { skill } = await this.find(tenantId, id);
+      await this.#archives.changing(tenantId, [skill.hash], () =>
+        this.#retried(async () => {
+          const current = await this.find(tenantId, id);
+          check(current);
+          await skills.delete(current, actor);
+        }),
+      );
+    });
+  }
+
+  /**
+   * Enables or disables a skill for a scope.
+   *
+   * @param enabled null removes the setting of the scope
+   * @returns the skill as the scope sees it then
+   * @throws GatewayError NOT_FOUND if the skill or project does not exist
+   */
+  async enable(change: SkillChange, id: string, scope: Scope, enabled: boolean | null): Promise<Skill> {
+    const { tenantId, actor } = change;
+    const tenant = await this.#tenant(tenantId);
+    let { skill } = await this.find(tenantId, id);
+    if (scope.sessionId === undefined && scope.projectId === undefined) {
+      ({ skill } = await this.#update(change, id, { enabled: enabled === true }));
+    } else {
+      await changeSetting(tenant, tenantId, scope, id, enabled, actor);
+    }
+    const [seen] = await seenFrom(tenant, tenantId, scope, [skill]);
+    if (seen === undefined) throw new Error("A skill is seen from every scope.");
+    return seen;
+  }
+
+  /** Returns the skills that are enabled in a scope. Does not need the configuration store if the tenant has no skills. */
+  async enabledIn(tenantId: string, scope: Scope): Promise<readonly SkillRecord[]> {
+    if ((await access(this.#options.layout.skills(tenantId)).catch(nullIfMissing)) === null) return [];
+    const tenant = await this.#tenant(tenantId);
+    const skills = await new SkillStore(tenant, tenantId).all();
+    return (await seenFrom(tenant, tenantId, scope, skills)).filter(({ enabled }) => enabled);
+  }
+
+  /** Removes files of skills that killed gateways have left. Logs failures. */
+  async sweepAll(tenantIds: readonly string[]): Promise<void> {
+    const { warn } = this.#options;
+    for (const tenantId of tenantIds) {
+      await this.#changes
+        .run(tenantId, () => this.#archives.sweep(tenantId))
+        .catch((error: unknown) => warn(tenantId, "", "failed to remove unused archives of skills", error));
+    }
+  }
+
+  async #update(
+    { tenantId, actor }: SkillChange,
+    id: string,
+    changes: Partial<SkillRecord>,
+    check: (current: StoredSkill) => void = () => undefined,
+  ): Promise<StoredSkill> {
+    const skills = await this.#skills(tenantId);
+    return this.#retried(async () => {
+      const current = await this.find(tenantId, id);
+      check(current);
+      const skill = { ...current.skill, ...changes, updatedAt: this.#instant() };
+      return { skill, version: await skills.replace(current, skill, actor) };
+    });
+  }
+
+  /** Repeats a change that another one has overtaken. A check of the version then fails with its own error. */
+  async #retried<T>(change: () => Promise<T>): Promise<T> {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await change();
+      } catch (error) {
+        const isOvertaken = error instanceof GatewayError && error.code === "VERSION_CONFLICT" && error.data.operation !== undefined;
+        if (!isOvertaken || attempt === ATTEMPTS) throw error;
+      }
+    }
+  }
+
+  #tenant(tenantId: string): Promise<TenantConfiguration> {
+    return this.#options.store.tenant(tenantId);
+  }
+
+  async #skills(tenantId: string): Promise<SkillStore> {
+    return new SkillStore(await this.#tenant(tenantId), tenantId);
+  }
+
+  #instant(): string {
+    return new Date(this.#options.now()).toISOString();
+  }
+}
+
+function sizeOf({ files }: SkillFiles): number {
+  return files.reduce((total, { content }) => total + content.length, 0);
+}

@@ -1,0 +1,75 @@
+import { isDeepStrictEqual } from "node:util";
+import type * as rest from "../../../generated/gateway/operations.ts";
+import { serializeFlagsChanged } from "../../../generated/gateway/serializers.ts";
+import type { Flag } from "../../../generated/gateway/types.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { Call } from "../../core/request/call.ts";
+import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
+import type { Queue } from "../../core/util/serial-queue.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import { enabledFlags, normalizeFlags } from "./flag-rules.ts";
+import type { FlagStore, StoredFlags } from "./flag-store.ts";
+
+export interface FlagsOperationsOptions {
+  readonly store: FlagStore;
+  /** Runs changes of the flags one after the other. */
+  readonly changes: Queue;
+  readonly broadcaster: Pick<Broadcaster, "members" | "announceToEach">;
+  /** Lists the tenants that can be used. */
+  readonly tenants: () => Promise<string[]>;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** REST endpoints of flags. */
+export class FlagsOperations implements rest.FlagsOperations<Call> {
+  readonly #options: FlagsOperationsOptions;
+
+  constructor(options: FlagsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async read() {
+    return versioned(await this.#options.store.read());
+  }
+
+  write({ ifMatch, body }: rest.FlagsWriteInput, { origin }: Call) {
+    const { store, changes, now } = this.#options;
+    const flags = normalizeFlags(body.flags);
+    return changes.run("", async () => {
+      const before = await store.read();
+      checkIfMatch(ifMatch, etagOf(before.version), "The flags");
+      const after = await store.write(flags, origin, now());
+      await this.#announce(before.flags, after.flags);
+      return versioned(after);
+    });
+  }
+
+  async readEnabled(_input: rest.FlagsReadEnabledInput, { membership }: Call) {
+    return { status: 200, body: { flags: enabledFlags((await this.#options.store.read()).flags, membership.tenantId) } } as const;
+  }
+
+  /** Takes over the flags that another gateway has stored. */
+  follow(before: StoredFlags, after: StoredFlags): Promise<void> {
+    this.#options.store.remember(after);
+    return this.#announce(before.flags, after.flags);
+  }
+
+  /** Sends their flags to the connections of the tenants for which they have changed. */
+  async #announce(before: readonly Flag[], after: readonly Flag[]): Promise<void> {
+    const { broadcaster, store, tenants } = this.#options;
+    const tenantIds = await tenants();
+    // Another gateway may have changed them again meanwhile.
+    const { flags: newest } = await store.read();
+    for (const tenantId of tenantIds) {
+      if (broadcaster.members(tenantId).size === 0) continue;
+      if (isDeepStrictEqual(enabledFlags(after, tenantId), enabledFlags(before, tenantId))) continue;
+      const frame = textFrame(serializeFlagsChanged({ flags: enabledFlags(newest, tenantId) }));
+      broadcaster.announceToEach(tenantId, () => frame);
+    }
+  }
+}
+
+function versioned({ flags, version }: StoredFlags) {
+  return { status: 200, headers: { etag: etagOf(version) }, body: { flags } } as const;
+}

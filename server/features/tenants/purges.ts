@@ -1,0 +1,146 @@
+import type { PurgeProgress } from "../../../generated/gateway/types.ts";
+import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import { platformEntry } from "../../core/platform/platform-entry.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
+
+/** A step of a purge. It runs again if it fails, or if the gateway is killed before its end is stored. */
+export interface PurgeStep {
+  readonly name: string;
+  run(tenantId: string): Promise<void>;
+}
+
+export interface PurgesOptions {
+  readonly platform: PlatformDatabase;
+  readonly gateways: Pick<Gateways, "claim" | "release" | "adopt" | "publish" | "subscribe">;
+  readonly store: Pick<TenantStore, "read" | "states">;
+  readonly gate: Pick<TenantGate, "set">;
+  /** Ends everything that runs in a tenant. */
+  readonly stop: (tenantId: string) => Promise<void>;
+  /** Returns the steps in their order. */
+  readonly steps: () => readonly PurgeStep[];
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+  /** Logs a failure that is not reported to a client. */
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Name of the step that precedes the stored ones. */
+const STOP = "stop";
+/** Delay before a failed step runs again, in ms. It doubles with each failure. */
+const RETRY_MS = 250;
+const LONGEST_RETRY_MS = 60_000;
+/** Time that a running step has to end when the gateway shuts down, in ms. The next start repeats one that does not. */
+const SHUTDOWN_MS = 2000;
+
+/** Kind of the claim of a purge, and topic of its progress. */
+const PURGE = "purge";
+
+/**
+ * Purges tenants in the background, one after the other. A purge is no job, because jobs are kept in the registry that it removes. One
+ * gateway claims and runs it.
+ */
+export class Purges {
+  readonly #options: PurgesOptions;
+  readonly #queue = new SerialQueue();
+  /** Tenants that this gateway purges, or is about to claim. */
+  readonly #begun = new Set<string>();
+  readonly #progress = new Map<string, PurgeProgress>();
+  #isClosing = false;
+
+  constructor(options: PurgesOptions) {
+    this.#options = options;
+    options.gateways.adopt(PURGE, async ({ key }) => this.begin(key.slice(`${PURGE}/`.length)));
+    options.gateways.subscribe(PURGE, ([tenantId, progress]: [string, PurgeProgress]) => void this.#progress.set(tenantId, progress));
+  }
+
+  /** Continues the purges that an earlier process has begun. */
+  async resumeAll(): Promise<void> {
+    for (const [tenantId, state] of await this.#options.store.states()) if (state === "purging") this.begin(tenantId);
+  }
+
+  /** Purges a tenant whose state is `purging`, unless that is being done. */
+  begin(tenantId: string): void {
+    if (this.#begun.has(tenantId) || this.#isClosing) return;
+    this.#begun.add(tenantId);
+    void this.#attempt(tenantId, 0, false);
+  }
+
+  progressOf(tenantId: string): PurgeProgress {
+    return this.#progress.get(tenantId) ?? { step: STOP };
+  }
+
+  /** Begins no further step, and waits briefly for the one that is running. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    const late = Promise.withResolvers<void>();
+    const timer = setTimeout(late.resolve, SHUTDOWN_MS);
+    await Promise.race([this.#queue.run("", async () => undefined), late.promise]);
+    clearTimeout(timer);
+  }
+
+  /** @param wasStopped whether an earlier attempt has ended everything that runs in the tenant */
+  async #attempt(tenantId: string, failures: number, wasStopped: boolean): Promise<void> {
+    const { gateways, stop } = this.#options;
+    const key = `${PURGE}/${tenantId}`;
+    let isStopped = wasStopped;
+    try {
+      // Without a tenant, because the purge removes the claims of its tenant.
+      await gateways.claim({ key, tenantId: "" });
+      // The tenant must not keep running while the purges of others come first.
+      if (!isStopped) await stop(tenantId);
+      isStopped = true;
+      await this.#queue.run("", () => this.#runSteps(tenantId));
+      if (this.#isClosing) return;
+      await gateways.release(key);
+      this.#begun.delete(tenantId);
+    } catch (error) {
+      if (error instanceof Elsewhere || this.#isClosing) return void this.#begun.delete(tenantId);
+      const { step } = this.progressOf(tenantId);
+      this.#options.warn(tenantId, "", `the step ${step} of a purge failed`, error);
+      this.#report(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });
+      const again = () => {
+        if (!this.#isClosing) void this.#attempt(tenantId, failures + 1, isStopped);
+      };
+      setTimeout(again, Math.min(RETRY_MS * 2 ** failures, LONGEST_RETRY_MS)).unref();
+    }
+  }
+
+  async #runSteps(tenantId: string): Promise<void> {
+    const { platform, store, steps } = this.#options;
+    if (this.#isClosing) return;
+    let tenant = await store.read(tenantId);
+    if (tenant?.state !== "purging") return void this.#progress.delete(tenantId);
+    for (const step of steps()) {
+      if (this.#isClosing) return;
+      if (tenant.purgedSteps.includes(step.name)) continue;
+      if (this.progressOf(tenantId).step !== step.name) this.#report(tenantId, { step: step.name });
+      await step.run(tenantId);
+      tenant = { ...tenant, purgedSteps: [...tenant.purgedSteps, step.name] };
+      await platform.transact([writeTenant(tenant)]);
+    }
+    await this.#finish(tenant);
+  }
+
+  #report(tenantId: string, progress: PurgeProgress): void {
+    this.#progress.set(tenantId, progress);
+    void this.#options.gateways.publish(PURGE, [tenantId, progress]);
+  }
+
+  async #finish(tenant: StoredTenant): Promise<void> {
+    const { platform, gate, now } = this.#options;
+    const { id, totals, version } = tenant;
+    const time = now();
+    const change = { subject: subjectOf(id), data: totals ?? {}, before: { state: "purging" }, after: { state: "purged" } };
+    await platform.transact([
+      writeTenant({ ...tenant, state: "purged", purgedSteps: [], stateChangedAt: time, version: version + 1 }),
+      platformEntry(BY_GATEWAY, { type: "tenant.purged", ...change }, time),
+    ]);
+    gate.set(id, "purged");
+    this.#progress.delete(id);
+  }
+}

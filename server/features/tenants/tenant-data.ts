@@ -1,0 +1,131 @@
+import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { MembershipIndex } from "../../core/platform/membership-index.ts";
+import { isOperator } from "../../core/platform/operator-store.ts";
+import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import { trashedSession } from "../../core/storage/layout.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+
+export interface TenantDataOptions {
+  readonly storage: Storage;
+  readonly platform: PlatformDatabase;
+  readonly index: Pick<MembershipIndex, "tenantsOf">;
+  /** Whether a person is a member of a tenant whose data is kept. */
+  readonly isMember: (tenantId: string, userId: string) => Promise<boolean>;
+}
+
+/** Rows of `platform.db` about a tenant. Its own row and the operators' journal stay. */
+const PLATFORM_ROWS = [
+  "DELETE FROM memberships WHERE tenant_id = ?",
+  "DELETE FROM mail_domains WHERE tenant_id = ?",
+  "DELETE FROM operator_invitations WHERE tenant_id = ?",
+  // Stored answers have the name and the note. That of the purge has neither, and is kept.
+  "DELETE FROM idempotent_requests WHERE status IN (200, 201) AND body ->> 'id' = ?",
+];
+
+/** Closes and removes what the storage holds of a stopped tenant. Each method can be repeated. */
+export class TenantData {
+  readonly #options: TenantDataOptions;
+
+  constructor(options: TenantDataOptions) {
+    this.#options = options;
+  }
+
+  /** Applies the committed events of a tenant, and closes its databases. @param sessionIds sessions whose databases may be open */
+  async close(tenantId: string, sessionIds: readonly string[]): Promise<void> {
+    const sessions = sessionIds.map((sessionId) => ({ kind: "session", sessionId }) as const);
+    await this.#options.storage.releaseAll([...sessions, { kind: "registry", tenantId }]);
+  }
+
+  /** Removes the events of a tenant from the commit journal. Call it first: after a kill, they would create the files of sessions again. */
+  async removeCommits(tenantId: string): Promise<void> {
+    const { storage } = this.#options;
+    await storage.emptyJournal();
+    // Copies of damaged commits, which are kept for inspection.
+    for (const name of (await readdir(storage.layout.journal)).filter((file) => file.endsWith(".damaged"))) {
+      const path = join(storage.layout.journal, name);
+      if ((await readFile(path)).includes(tenantId)) await rm(path);
+    }
+  }
+
+  /** Removes the folders of a tenant's sessions, including deleted ones. @param release frees what a session has elsewhere */
+  async removeSessions(tenantId: string, release: (sessionId: string) => Promise<void>): Promise<void> {
+    const { layout } = this.#options.storage;
+    const registered = await this.#registeredSessions(tenantId);
+    if (registered === null) await this.#trashByDatabases(tenantId);
+    const ids = registered ?? [];
+    const trash = ((await readdir(layout.trash).catch(nullIfMissing)) ?? []).flatMap((name) => trashedSession(name) ?? []);
+    const deleted = trash.flatMap((entry) => (entry.tenantId === tenantId ? [entry.sessionId] : []));
+    await this.close(tenantId, ids);
+    for (const sessionId of [...ids, ...deleted]) {
+      await release(sessionId);
+      await removeTree(layout.session(sessionId));
+    }
+    for (const sessionId of deleted) await removeTree(layout.trashed(tenantId, sessionId));
+  }
+
+  /** Returns the present and former members of a tenant who belong to no other one, and are no operators. */
+  async exclusiveMembers(tenantId: string, operators: readonly string[]): Promise<string[]> {
+    const { platform, index, isMember } = this.#options;
+    const sql = 'SELECT user_id AS "userId" FROM memberships WHERE tenant_id = ?';
+    const exclusive: string[] = [];
+    for (const { userId } of await platform.query<{ userId: string }>(sql, [tenantId])) {
+      if (operators.includes(userId) || (await isOperator(platform, userId))) continue;
+      const memberships = await Promise.all((await index.tenantsOf(userId)).map((other) => isMember(other, userId)));
+      if (!memberships.includes(true)) exclusive.push(userId);
+    }
+    return exclusive;
+  }
+
+  /** Removes the folders of a tenant with its registry, which nothing can create again afterwards. */
+  async removeFolder(tenantId: string): Promise<void> {
+    const { storage } = this.#options;
+    storage.seal(tenantId);
+    await this.close(tenantId, []);
+    await removeTree(storage.layout.tenant(tenantId));
+    await removeTree(storage.layout.tenantFiles(tenantId));
+  }
+
+  /** Removes the rows of `platform.db` about a tenant, and what its files hold of earlier rows. */
+  async removePlatformRows(tenantId: string): Promise<void> {
+    const { platform, storage } = this.#options;
+    await platform.transact(PLATFORM_ROWS.map((sql) => ({ sql, params: [tenantId] })));
+    await storage.vacuum({ kind: "platform" });
+  }
+
+  /**
+   * Returns the IDs of a tenant's sessions; null if its registry is missing or corrupt. Removes a corrupt one, on which later steps would fail.
+   * In a cluster only the copy can be corrupt, and another gateway continues the purge.
+   */
+  async #registeredSessions(tenantId: string): Promise<string[] | null> {
+    const { storage } = this.#options;
+    if (!storage.hasRegistry(tenantId)) return null;
+    try {
+      return (await storage.query<{ id: string }>({ kind: "registry", tenantId }, "SELECT id FROM sessions", [])).map(({ id }) => id);
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "corrupt" || storage.layout.hasCopies) throw error;
+      storage.seal(tenantId);
+      await this.close(tenantId, []);
+      await rm(storage.layout.registry(tenantId));
+      return null;
+    }
+  }
+
+  /** Moves the sessions whose own databases name a tenant to the trash, where they are still found after a kill. */
+  async #trashByDatabases(tenantId: string): Promise<void> {
+    const { storage } = this.#options;
+    const { layout } = storage;
+    await mkdir(layout.trash, { recursive: true });
+    for (const sessionId of (await readdir(layout.sessions).catch(nullIfMissing)) ?? []) {
+      const session = { kind: "session", sessionId } as const;
+      // A database that cannot be read may be that of any tenant, so it stays.
+      const own = await storage.query(session, "SELECT 1 FROM session WHERE tenant_id = ?", [tenantId]).catch(() => []);
+      if (own.length === 0) continue;
+      await storage.releaseAll([session]);
+      await rename(layout.session(sessionId), layout.trashed(tenantId, sessionId));
+    }
+  }
+}

@@ -1,0 +1,127 @@
+import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
+import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import { platformEntry } from "../../core/platform/platform-entry.ts";
+import type { TenantGate, TenantPart } from "../../core/platform/tenant-gate.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Origin } from "../../core/storage/journal-entry.ts";
+import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
+import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
+import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
+
+export interface TenantLifecycleOptions {
+  readonly platform: PlatformDatabase;
+  readonly gateways: Gateways;
+  readonly store: TenantStore;
+  readonly gate: Pick<TenantGate, "set">;
+  /** Returns the parts of the gateway in the order in which they stop. They resume in the opposite order. */
+  readonly parts: () => readonly TenantPart[];
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+  /** Logs a failure that is not reported to a client. */
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Type of the entry in the operators' journal for each state that an operator can request. */
+const ENTRY_TYPES = {
+  active: "tenant.resumed",
+  suspended: "tenant.suspended",
+  archived: "tenant.archived",
+  purging: "tenant.purge_started",
+} as const satisfies Partial<Record<TenantState, string>>;
+
+/** An order to the parts of a gateway. */
+export interface PartsOrder {
+  readonly tenantId: string;
+  readonly action: "stop" | "resume";
+}
+
+/** Changes the states of tenants. A state is stored before it takes effect, so that it holds after a kill. */
+export class TenantLifecycle {
+  readonly #options: TenantLifecycleOptions;
+  readonly #changes: Queue;
+  /** Orders to the parts of this gateway, by tenant. */
+  readonly #orders = new SerialQueue();
+  readonly #tellAllGateways: (order: PartsOrder) => Promise<void>;
+
+  constructor(options: TenantLifecycleOptions) {
+    this.#options = options;
+    this.#changes = options.gateways.queue("tenants");
+    this.#tellAllGateways = onAllGateways(options.gateways, "tenants.follow", (order: PartsOrder) => this.follow(order));
+  }
+
+  /** Runs a change of a tenant after the earlier ones. @param change gets null if there is no such tenant */
+  inTurn<Result>(tenantId: string, change: (tenant: StoredTenant | null) => Promise<Result>): Promise<Result> {
+    return this.#changes.run(tenantId.toLowerCase(), async () => change(await this.#options.store.read(tenantId)));
+  }
+
+  /**
+   * Suspends, archives or resumes a tenant. Call it in turn. Resolves when all parts of all gateways have followed; if the tenant has the state
+   * already, they do so again.
+   *
+   * @throws GatewayError INTERNAL if a part has failed. The tenant has the new state all the same.
+   */
+  async move(tenant: StoredTenant, state: "active" | "suspended" | "archived", origin: Origin): Promise<StoredTenant> {
+    const moved = tenant.state === state ? tenant : await this.#store(tenant, state, origin);
+    await this.#tellParts(tenant.id, state === "active" ? "resume" : "stop");
+    return moved;
+  }
+
+  /** Closes a tenant for good, and forgets its name and note. Call it in turn. The purge stops the parts. */
+  beginPurge(tenant: StoredTenant, origin: Origin): Promise<StoredTenant> {
+    return this.#store({ ...tenant, name: tenant.id, note: "" }, "purging", origin);
+  }
+
+  /** Stops all parts for a tenant that the gate rejects. @throws GatewayError INTERNAL if a part has failed */
+  stop(tenantId: string): Promise<void> {
+    return this.#tellParts(tenantId, "stop");
+  }
+
+  /** Stops or resumes the parts of this gateway, after earlier orders. @throws GatewayError INTERNAL if a part has failed */
+  follow(order: PartsOrder): Promise<void> {
+    return this.#orders.run(order.tenantId, () => this.#tellOwnParts(order));
+  }
+
+  /** Returns the totals of a tenant; null if its registry cannot be read. */
+  async totalsOf({ id, state, totals }: StoredTenant): Promise<TenantTotals | null> {
+    if (state !== "active" && state !== "suspended") return totals;
+    return this.#options.store.totals(id).catch((error: unknown) => {
+      this.#options.warn(id, "", "counting the data of a tenant failed", error);
+      return null;
+    });
+  }
+
+  async #store(tenant: StoredTenant, state: keyof typeof ENTRY_TYPES, origin: Origin): Promise<StoredTenant> {
+    const { platform, gate, now } = this.#options;
+    const totals = state === "archived" || state === "purging" ? await this.totalsOf(tenant) : null;
+    const moved = { ...tenant, state, totals, stateChangedAt: now(), version: tenant.version + 1 };
+    const change = { subject: subjectOf(tenant.id), data: {}, before: { state: tenant.state }, after: { state } };
+    await platform.transact([writeTenant(moved), platformEntry(origin, { type: ENTRY_TYPES[state], ...change }, moved.stateChangedAt)]);
+    gate.set(tenant.id, state);
+    return moved;
+  }
+
+  async #tellParts(tenantId: string, action: PartsOrder["action"]): Promise<void> {
+    await this.#tellAllGateways({ tenantId, action }).catch((error: unknown) => {
+      if (!(error instanceof Unreachable)) throw error;
+      throw new GatewayError("INTERNAL", "The state of the tenant is kept, but another gateway has not confirmed it. Repeat the request.");
+    });
+  }
+
+  /** Calls all parts, also after one of them has failed. */
+  async #tellOwnParts({ tenantId, action }: PartsOrder): Promise<void> {
+    const { parts, warn } = this.#options;
+    const failed: string[] = [];
+    for (const part of action === "stop" ? parts() : parts().toReversed()) {
+      try {
+        await part[action]?.(tenantId);
+      } catch (error) {
+        failed.push(part.name);
+        warn(tenantId, "", `failed to ${action} the ${part.name} of a tenant`, error);
+      }
+    }
+    if (failed.length === 0) return;
+    const message = `The state of the tenant is kept, but the gateway failed to ${action} these parts: ${failed.join(", ")}.`;
+    throw new GatewayError("INTERNAL", `${message} Its log has the cause. Repeat the request afterwards.`);
+  }
+}

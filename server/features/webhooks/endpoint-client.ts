@@ -1,0 +1,133 @@
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { HostNotPermittedError, type OpenRequest } from "../../core/security/restricted-fetch.ts";
+
+/** Time in which an endpoint has to answer, in ms. */
+export const ANSWER_MS = 15_000;
+/** Time for which the body of an answer is read, in ms. */
+const BODY_MS = 1000;
+/** Maximum length of the stored beginning of a body, in code units. */
+const BODY_LENGTH = 1000;
+/** Bytes after which reading ends: the longest encoding of `BODY_LENGTH`. */
+const BODY_BYTES = 4 * BODY_LENGTH;
+
+/** Result of a request to an endpoint. Times are in Unix milliseconds. */
+export interface EndpointAnswer {
+  readonly at: number;
+  readonly durationMs: number;
+  /** Null if the endpoint has not answered. */
+  readonly status: number | null;
+  /** Description of the failure; null if the endpoint has accepted the request. */
+  readonly error: string | null;
+  /** Beginning of the body. */
+  readonly response: string;
+  /** Earliest time for another request, as the endpoint asks for it; null if it does not. */
+  readonly retryAt: number | null;
+}
+
+export interface EndpointClientOptions {
+  /** Opens requests to permitted addresses only, and does not follow redirects. */
+  readonly open: OpenRequest;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+  /** `ANSWER_MS` by default. */
+  readonly answerMs?: number;
+}
+
+/** Sends requests to the endpoints of webhooks. */
+export class EndpointClient {
+  readonly #options: EndpointClientOptions;
+
+  constructor(options: EndpointClientOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Sends a POST request. An endpoint that fails is a result, not an error.
+   *
+   * @param signal aborts the request
+   * @throws the reason of the signal
+   */
+  async post(url: string, headers: Readonly<Record<string, string>>, body: string, signal: AbortSignal): Promise<EndpointAnswer> {
+    const { now, answerMs = ANSWER_MS } = this.#options;
+    const at = now();
+    const started = performance.now();
+    const limit = AbortSignal.timeout(answerMs);
+    const result = (answer: Pick<EndpointAnswer, "status" | "error"> & Partial<EndpointAnswer>): EndpointAnswer => {
+      return { at, durationMs: Math.round(performance.now() - started), response: "", retryAt: null, ...answer };
+    };
+    try {
+      const message = await this.#send(url, headers, body, AbortSignal.any([signal, limit]));
+      const { statusCode: status = 0 } = message;
+      const answer = result({ status, error: faultOf(status), retryAt: retryTime(message.headers["retry-after"], now()) });
+      return { ...answer, response: await beginningOf(message) };
+    } catch (error) {
+      signal.throwIfAborted();
+      return result({ status: null, error: limit.aborted ? `The endpoint has not answered within ${answerMs / 1000} s.` : causeOf(error) });
+    }
+  }
+
+  async #send(url: string, headers: Readonly<Record<string, string>>, body: string, signal: AbortSignal): Promise<IncomingMessage> {
+    const { promise: aborted, reject } = Promise.withResolvers<never>();
+    signal.addEventListener("abort", () => reject(signal.reason), { once: true });
+    const sending = async () => {
+      const request = await this.#options.open(new URL(url), { method: "POST", headers, signal });
+      request.end(body);
+      const [message] = (await once(request, "response")) as [IncomingMessage];
+      // The answer may end with an error while nobody reads it.
+      request.on("error", () => undefined);
+      return message;
+    };
+    // The look-up of an address cannot be aborted.
+    return Promise.race([sending(), aborted]);
+  }
+}
+
+/** Reads the beginning of a body, and closes the connection: some endpoints never end their answer. */
+async function beginningOf(message: IncomingMessage): Promise<string> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  const timer = setTimeout(() => message.destroy(), BODY_MS);
+  try {
+    for await (const chunk of message as AsyncIterable<Buffer>) {
+      chunks.push(chunk);
+      size += chunk.length;
+      if (size >= BODY_BYTES) break;
+    }
+  } catch {
+    // The status was received, and decides.
+  }
+  clearTimeout(timer);
+  message.destroy();
+  // Without characters that JSON cannot contain, and without half of a surrogate pair.
+  return Buffer.concat(chunks).toString("utf8").slice(0, BODY_LENGTH).toWellFormed();
+}
+
+function faultOf(status: number): string | null {
+  if (status >= 200 && status < 300) return null;
+  if (status >= 300 && status < 400) return `The endpoint redirects with status ${status}. Redirects are not followed.`;
+  return `The endpoint answers with status ${status}.`;
+}
+
+/** Returns the time in a header `Retry-After`: seconds, or a date. */
+function retryTime(value: string | undefined, now: number): number | null {
+  if (value === undefined) return null;
+  const time = /^\d{1,9}$/.test(value) ? now + Number(value) * 1000 : Date.parse(value);
+  return Number.isNaN(time) ? null : time;
+}
+
+const CAUSES: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "The endpoint refuses connections.",
+  ECONNRESET: "The endpoint has closed the connection without an answer.",
+  EHOSTUNREACH: "The endpoint is unreachable.",
+  ENETUNREACH: "The endpoint is unreachable.",
+  ETIMEDOUT: "The endpoint is unreachable.",
+};
+
+function causeOf(error: unknown): string {
+  if (error instanceof HostNotPermittedError) return error.message;
+  const { code = "", message = "" } = error as NodeJS.ErrnoException;
+  if (code.startsWith("HPE_")) return "The answer of the endpoint is not valid HTTP.";
+  return CAUSES[code] ?? safeMessage(`The connection to the endpoint failed: ${message || code}`);
+}

@@ -1,0 +1,223 @@
+import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
+import { BY_GATEWAY, type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { DisabledReason, EndpointHealth } from "./endpoint-health.ts";
+
+/** Row of a webhook in the registry of its tenant. */
+interface Row {
+  number: number;
+  id: string;
+  url: string;
+  types: string;
+  description: string | null;
+  secrets: string;
+  previous_expires_at: number | null;
+  is_enabled: number;
+  disabled_reason: DisabledReason | null;
+  after_sequence: number;
+  failures: number;
+  failing_since: number | null;
+  rests_until: number | null;
+  created_by: string;
+  created_at: number;
+  version: number;
+}
+
+/** Fields of a webhook that people choose. */
+export interface WebhookSettings {
+  readonly url: string;
+  /** Beginnings of the types of entries. */
+  readonly types: readonly string[];
+  readonly description: string | null;
+  readonly isEnabled: boolean;
+}
+
+/** A stored webhook. Times are in Unix milliseconds. */
+export interface StoredWebhook extends WebhookSettings, EndpointHealth {
+  /** Position in the order of creation. */
+  readonly number: number;
+  readonly id: string;
+  /** Encrypted secrets. Read them with `secretsOf`. */
+  readonly sealed: string;
+  readonly previousExpiresAt: number | null;
+  readonly disabledReason: DisabledReason | null;
+  /** Number of an entry. Only later ones are sent. */
+  readonly afterSequence: number;
+  readonly createdBy: string;
+  readonly createdAt: number;
+  readonly version: number;
+}
+
+/** Fields of a new webhook. */
+export type NewWebhookRow = WebhookSettings & Pick<StoredWebhook, "id" | "createdBy" | "createdAt">;
+
+const LAST_SEQUENCE = "(SELECT coalesce(max(sequence), 0) FROM journal)";
+
+/** Reads and writes the webhooks of a tenant. */
+export class WebhookStore {
+  readonly #storage: Pick<Storage, "query" | "transact">;
+  readonly #secrets: SealedSecrets;
+
+  constructor(storage: Pick<Storage, "query" | "transact">, secrets: SealedSecrets) {
+    this.#storage = storage;
+    this.#secrets = secrets;
+  }
+
+  async read(tenantId: string, id: string): Promise<StoredWebhook | null> {
+    const [webhook] = await this.#query(tenantId, "SELECT * FROM webhooks WHERE id = ?", [id]);
+    return webhook ?? null;
+  }
+
+  /** Lists webhooks, newest first. @param before `number` of the last webhook of the previous page */
+  list(tenantId: string, before: number, limit: number): Promise<StoredWebhook[]> {
+    return this.#query(tenantId, "SELECT * FROM webhooks WHERE number < ? ORDER BY number DESC LIMIT ?", [before, limit]);
+  }
+
+  /** Returns all webhooks that receive entries. */
+  enabled(tenantId: string): Promise<StoredWebhook[]> {
+    return this.#query(tenantId, "SELECT * FROM webhooks WHERE is_enabled = 1", []);
+  }
+
+  /** Returns the secrets that sign: the current one, and the previous one until it expires. */
+  async secretsOf(tenantId: string, { id, sealed, previousExpiresAt }: StoredWebhook, now: number): Promise<string[]> {
+    const secrets = JSON.parse(await this.#secrets.open(ownerOf(tenantId, id), sealed)) as string[];
+    return secrets.slice(0, previousExpiresAt !== null && previousExpiresAt > now ? 2 : 1);
+  }
+
+  /**
+   * Stores a new webhook.
+   *
+   * @param most maximum number of webhooks of the tenant
+   * @throws StorageError `condition` if the tenant has that many
+   */
+  async insert(tenantId: string, webhook: NewWebhookRow, secret: string, most: number, origin: Origin): Promise<void> {
+    const { id, url, types, description, createdBy, createdAt } = webhook;
+    const sealed = await this.#seal(tenantId, id, [secret]);
+    const statement = {
+      sql: `INSERT INTO webhooks (id, url, types, description, secrets, after_sequence, created_by, created_at)
+            SELECT ?, ?, ?, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
+      params: [id, url, JSON.stringify(types), description, sealed, createdBy, createdAt, most],
+    };
+    await this.#change(tenantId, statement, origin, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
+  }
+
+  /**
+   * Changes a webhook. One that is enabled again, or gets another URL, starts without failures.
+   *
+   * @throws StorageError `condition` if the webhook has changed since it was read
+   */
+  async update(
+    tenantId: string,
+    webhook: StoredWebhook,
+    settings: WebhookSettings,
+    origin: Origin,
+    then: readonly Statement[],
+  ): Promise<void> {
+    const { url, types, description, isEnabled } = settings;
+    const isFresh = url !== webhook.url || (isEnabled && !webhook.isEnabled);
+    const statement = {
+      sql: `UPDATE webhooks SET url = ?, types = ?, description = ?, is_enabled = ?, version = version + 1
+            ${isEnabled ? ", disabled_reason = NULL" : ""} ${isEnabled && !webhook.isEnabled ? `, after_sequence = ${LAST_SEQUENCE}` : ""}
+            ${isFresh ? ", failures = 0, failing_since = NULL, rests_until = NULL" : ""}
+            WHERE id = ? AND version = ?`,
+      params: [url, JSON.stringify(types), description, isEnabled ? 1 : 0, webhook.id, webhook.version],
+    };
+    const change = { before: auditedState(webhook), after: auditedState(settings) };
+    await this.#change(tenantId, statement, origin, { ...entryOf(webhook.id, "webhook.changed"), ...change }, then);
+  }
+
+  /**
+   * Replaces the secret of a webhook. The current one becomes the previous one.
+   *
+   * @throws StorageError `condition` if the webhook has changed since it was read
+   */
+  async rotate(tenantId: string, webhook: StoredWebhook, secret: string, previousExpiresAt: number, origin: Origin): Promise<void> {
+    const { id, version, sealed } = webhook;
+    const [current = ""] = JSON.parse(await this.#secrets.open(ownerOf(tenantId, id), sealed)) as string[];
+    const statement = {
+      sql: "UPDATE webhooks SET secrets = ?, previous_expires_at = ?, version = version + 1 WHERE id = ? AND version = ?",
+      params: [await this.#seal(tenantId, id, [secret, current]), previousExpiresAt, id, version],
+    };
+    const state = auditedState(webhook);
+    await this.#change(tenantId, statement, origin, { ...entryOf(id, "webhook.rotated"), before: state, after: state });
+  }
+
+  /** @throws StorageError `condition` if the webhook has changed since it was read */
+  async delete(tenantId: string, webhook: StoredWebhook, origin: Origin, then: readonly Statement[]): Promise<void> {
+    const statement = { sql: "DELETE FROM webhooks WHERE id = ? AND version = ?", params: [webhook.id, webhook.version] };
+    const entry = { ...entryOf(webhook.id, "webhook.deleted"), before: auditedState(webhook), after: null };
+    await this.#change(tenantId, statement, origin, entry, then);
+  }
+
+  async #change(tenantId: string, statement: Statement, origin: Origin, entry: EntryDraft, then: readonly Statement[] = []): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, [
+      { ...statement, expectChanges: 1 },
+      journalEntry(origin, entry),
+      ...then,
+    ]);
+  }
+
+  #seal(tenantId: string, id: string, secrets: readonly string[]): Promise<string> {
+    return this.#secrets.seal(ownerOf(tenantId, id), JSON.stringify(secrets));
+  }
+
+  async #query(tenantId: string, sql: string, params: SqlValue[]): Promise<StoredWebhook[]> {
+    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(fromRow);
+  }
+}
+
+/** Returns the statement that stores that the endpoint of a webhook works. */
+export function markWorking(id: string): Statement {
+  const sql = "UPDATE webhooks SET failures = 0, failing_since = NULL, rests_until = NULL WHERE id = ? AND failing_since IS NOT NULL";
+  return { sql, params: [id] };
+}
+
+/** Returns the statement that stores the health of an endpoint. */
+export function storeHealth(id: string, { failures, failingSince, restsUntil }: EndpointHealth): Statement {
+  const sql = "UPDATE webhooks SET failures = ?, failing_since = ?, rests_until = ? WHERE id = ?";
+  return { sql, params: [failures, failingSince, restsUntil, id] };
+}
+
+/** Returns the statements by which the gateway disables a webhook. */
+export function disableWebhook(webhook: StoredWebhook, reason: DisabledReason): Statement[] {
+  const { id, createdBy: owner } = webhook;
+  const before = auditedState(webhook);
+  const sql = "UPDATE webhooks SET is_enabled = 0, disabled_reason = ?, version = version + 1 WHERE id = ? AND is_enabled = 1";
+  const entry = { type: "webhook.disabled", subject: `webhooks/${id}`, data: { reason, owner } } as const;
+  return [{ sql, params: [reason, id] }, journalEntry(BY_GATEWAY, { ...entry, before, after: { ...before, isEnabled: false } })];
+}
+
+function entryOf<Type extends "webhook.created" | "webhook.changed" | "webhook.rotated" | "webhook.deleted">(id: string, type: Type) {
+  return { type, subject: `webhooks/${id}`, data: {} };
+}
+
+/** The path of a URL may contain a secret, so only its origin is recorded. */
+function auditedState({ url, types, isEnabled }: WebhookSettings) {
+  return { url: new URL(url).origin, types, isEnabled };
+}
+
+function ownerOf(tenantId: string, id: string) {
+  return { tenantId, name: `webhooks/${id}` };
+}
+
+function fromRow(row: Row): StoredWebhook {
+  return {
+    number: row.number,
+    id: row.id,
+    url: row.url,
+    types: JSON.parse(row.types) as string[],
+    description: row.description,
+    sealed: row.secrets,
+    previousExpiresAt: row.previous_expires_at,
+    isEnabled: row.is_enabled === 1,
+    disabledReason: row.disabled_reason,
+    afterSequence: row.after_sequence,
+    failures: row.failures,
+    failingSince: row.failing_since,
+    restsUntil: row.rests_until,
+    createdBy: row.created_by,
+    createdAt: row.created_at,
+    version: row.version,
+  };
+}

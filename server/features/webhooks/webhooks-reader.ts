@@ -1,0 +1,30 @@
+import { randomUUID } from "node:crypto";
+import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
+import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import { deliverLater } from "./deliveries.ts";
+import { addDelivery } from "./delivery-store.ts";
+import type { StoredWebhook, WebhookStore } from "./webhook-store.ts";
+
+/** Adds a delivery for each new entry and each webhook that receives it. */
+export function webhooksReader(webhooks: WebhookStore, now: () => number): ReaderDefinition {
+  return {
+    name: "webhooks",
+    async read(tenantId, entries) {
+      const enabled = await webhooks.enabled(tenantId);
+      return entries.flatMap((entry) =>
+        enabled
+          .filter((webhook) => receives(webhook, entry))
+          .flatMap((webhook) => {
+            const id = randomUUID();
+            return [...addDelivery(webhook.id, id, entry, now()), ...deliverLater(webhook, id, entry.subject)];
+          }),
+      );
+    },
+  };
+}
+
+function receives({ afterSequence, types }: StoredWebhook, { sequence, type }: StoredEntry): boolean {
+  // A test concerns only the tested webhook, and is sent by the request itself.
+  if (sequence <= afterSequence || type === "webhook.tested") return false;
+  return types.some((prefix) => type.startsWith(prefix));
+}

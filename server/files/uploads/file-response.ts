@@ -1,0 +1,39 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { UploadedFile } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { rangeOf } from "./byte-range.ts";
+import { contentDisposition } from "./file-name.ts";
+import { isShown } from "./media-type.ts";
+import type { ByteRange } from "./objects/object-store.ts";
+
+/** Prevents that a browser runs anything in a file, takes it for a page of the gateway, or passes a signed link on. */
+const SAFE_HEADERS = {
+  "content-security-policy": "default-src 'none'; frame-ancestors 'none'; sandbox",
+  "x-content-type-options": "nosniff",
+  "referrer-policy": "no-referrer",
+} as const;
+
+/**
+ * Returns the response with the content of a file, or the requested part.
+ *
+ * @param open opens the content. It is called before the response begins, so that an unavailable store is reported by its status
+ * @throws GatewayError RANGE_NOT_SATISFIABLE, OBJECTS_UNAVAILABLE
+ */
+export async function fileResponse(
+  { size, mimeType: contentType, name, hash }: UploadedFile,
+  { range, ifRange }: Pick<rest.FilesContentInput, "range" | "ifRange">,
+  open: (range?: ByteRange) => Promise<AsyncIterable<Uint8Array>>,
+): Promise<rest.FilesContentResult> {
+  const etag = `"${hash}"`;
+  const part = rangeOf(ifRange === undefined || ifRange.trim() === etag ? range : undefined, size);
+  if (part === "none") throw new GatewayError("RANGE_NOT_SATISFIABLE", `The file has only ${size} bytes.`, { size });
+  const headers = {
+    ...SAFE_HEADERS,
+    etag,
+    "content-disposition": contentDisposition(isShown(contentType) ? "inline" : "attachment", name),
+    "accept-ranges": "bytes",
+  };
+  if (part === "whole") return { status: 200, headers: { ...headers, "content-length": String(size) }, contentType, body: await open() };
+  const place = { "content-range": `bytes ${part.first}-${part.last}/${size}`, "content-length": String(part.last - part.first + 1) };
+  return { status: 206, headers: { ...headers, ...place }, contentType, body: await open(part) };
+}

@@ -1,0 +1,115 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { UploadedFile } from "../../../generated/gateway/types.ts";
+import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import { type FileReader, PRIVACY } from "./file-privacy.ts";
+
+/** A row of the table `files`. Times are Unix milliseconds. */
+export interface FileRow {
+  number: number;
+  id: string;
+  name: string;
+  mime_type: string;
+  size: number;
+  hash: string;
+  created_by: string;
+  created_at: number;
+  /** Time since which the file is kept: its upload, its first prompt or its restoring. Null if it is deleted for lack of use. */
+  used_at: number | null;
+  deleted_at: number | null;
+  expires_at: number | null;
+  /** A value of `PRIVACY`. */
+  is_private: number;
+  is_counted: number;
+}
+
+export type NewFileRow = Omit<FileRow, "number">;
+
+/** A condition of a query, with its parameters. */
+export type Condition = readonly [sql: string, ...params: SqlValue[]];
+
+/** Sets `used_at` to the parameter, but later than the upload, so that the version of the file changes. */
+export const MARK_USED = "used_at = coalesce(used_at, max(?, created_at + 1))";
+
+/** Returns the condition for files that exist or can be restored. It holds whether or not the sweep has run. */
+export function isPresent(now: number): Condition {
+  return ["(expires_at IS NULL OR expires_at > ?) AND (deleted_at IS NULL OR deleted_at >= ?)", now, now - LIMITS.deletedFileTime];
+}
+
+/** Returns the condition for files that a user sees. Without a user, all private files are hidden. */
+export function isVisibleTo(reader: FileReader | null): Condition {
+  return ["(is_private = 0 OR (created_by = ? AND is_private <= ?))", reader?.userId ?? null, PRIVACY[reader?.upTo ?? "none"]];
+}
+
+/** Combines conditions that all have to hold. */
+export function allOf(...conditions: readonly Condition[]): Condition {
+  return [conditions.map(([sql]) => sql).join(" AND "), ...conditions.flatMap(([, ...params]) => params)];
+}
+
+/** Returns the statements that record a file. */
+export function insertion(origin: Origin, row: NewFileRow): Statement[] {
+  const { id, mime_type: mimeType, size, hash } = row;
+  const data = { mimeType, size, hash };
+  const columns = Object.keys(row);
+  return [
+    { sql: "INSERT OR IGNORE INTO objects (hash, size) VALUES (?, ?)", params: [hash, size] },
+    { sql: `INSERT INTO files (${columns.join(", ")}) VALUES (${columns.map(() => "?").join(", ")})`, params: Object.values(row) },
+    journalEntry(origin, { type: "file.uploaded", subject: `files/${id}`, data, before: null, after: data }),
+  ];
+}
+
+/** Returns the statements that delete a file. @param condition further condition under which it is deleted */
+export function deletion(origin: Origin, row: FileRow, now: number, condition = "TRUE"): Statement[] {
+  return [
+    { sql: `UPDATE files SET deleted_at = ? WHERE id = ? AND deleted_at IS NULL AND ${condition}`, params: [now, row.id] },
+    journalEntry(origin, { type: "file.deleted", subject: `files/${row.id}`, data: {}, before: auditedState(row), after: null }),
+  ];
+}
+
+/** Returns the statements that restore a deleted file. They fail if the file no longer exists. */
+export function restoration(origin: Origin, row: FileRow, now: number): Statement[] {
+  const { id } = row;
+  return [
+    { sql: `UPDATE files SET ${MARK_USED} WHERE id = ?`, params: [now, id], expectChanges: 1 },
+    { sql: "UPDATE files SET deleted_at = NULL WHERE id = ? AND deleted_at IS NOT NULL", params: [id] },
+    journalEntry(origin, { type: "file.restored", subject: `files/${id}`, data: {}, before: null, after: auditedState(row) }),
+  ];
+}
+
+/** Returns the statements that remove a file permanently. @param condition further condition under which it is removed */
+export function purge(origin: Origin, row: FileRow, now: number, [condition, ...params]: Condition = ["TRUE"]): Statement[] {
+  const { id, hash } = row;
+  return [
+    // Readers of the journal learn from `file.deleted` that a file is gone, in whichever way it goes.
+    ...(row.deleted_at === null ? deletion(origin, row, now) : []),
+    { sql: `DELETE FROM files WHERE id = ? AND ${condition}`, params: [id, ...params] },
+    journalEntry(origin, { type: "file.purged", subject: `files/${id}`, data: {}, before: auditedState(row), after: null }),
+    { sql: "DELETE FROM objects WHERE hash = ? AND NOT EXISTS (SELECT 1 FROM files WHERE hash = ?)", params: [hash, hash] },
+  ];
+}
+
+/** Returns the version of a file. Only its expiry can change, and only once. */
+export function versionOf({ used_at, created_at }: NewFileRow): number {
+  return used_at === null || used_at === created_at ? 1 : 2;
+}
+
+export function toUploadedFile(row: NewFileRow): UploadedFile {
+  const { id, name, mime_type: mimeType, size, hash, created_by: createdBy, created_at, deleted_at } = row;
+  const expiresAt = expiryOf(row);
+  return {
+    ...{ id, name, mimeType, size, hash, createdBy, createdAt: new Date(created_at).toISOString() },
+    ...(Number.isFinite(expiresAt) && { expiresAt: new Date(expiresAt).toISOString() }),
+    ...(deleted_at !== null && { deletedAt: new Date(deleted_at).toISOString() }),
+  };
+}
+
+/** Returns the time at which a file is deleted or removed; infinity if it stays. */
+function expiryOf({ created_at, used_at, deleted_at, expires_at }: NewFileRow): number {
+  const fixed = expires_at ?? Number.POSITIVE_INFINITY;
+  if (deleted_at !== null) return Math.min(fixed, deleted_at + LIMITS.deletedFileTime);
+  return used_at === null ? created_at + LIMITS.unusedUploadTime : fixed;
+}
+
+function auditedState({ mime_type: mimeType, size, hash }: NewFileRow) {
+  return { mimeType, size, hash };
+}

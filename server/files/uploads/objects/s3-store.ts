@@ -1,0 +1,169 @@
+import { createReadStream, createWriteStream } from "node:fs";
+import type { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import {
+  AbortMultipartUploadCommand,
+  DeleteObjectCommand,
+  GetObjectCommand,
+  ListMultipartUploadsCommand,
+  ListObjectsV2Command,
+  S3Client,
+} from "@aws-sdk/client-s3";
+import { Upload } from "@aws-sdk/lib-storage";
+import type { BucketConfig } from "../../../core/config/objects.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { isHash } from "../../../core/storage/content-hash.ts";
+import { withoutPauses } from "../../../core/util/without-pauses.ts";
+import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
+
+/** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */
+const PART_BYTES = 16 * 1024 * 1024;
+/** Number of parts of an object that are sent, and kept in memory, at the same time. */
+const PARALLEL_PARTS = 2;
+const CONNECT_MS = 3000;
+/** Suggested delay before a request is retried, in ms. */
+const RETRY_MS = 2000;
+
+export interface S3StoreOptions {
+  readonly bucket: BucketConfig;
+  /** Receives the cause of a failure, which clients do not see. */
+  readonly warn: (tenantId: string, error: unknown) => void;
+  /** Longest time for which the store may be silent, in ms. */
+  readonly patienceMs?: number;
+}
+
+/** Objects in a bucket. Their keys are the paths that they have below `tenants/` on the disk, so that any tool can copy between both. */
+export class S3Store implements ObjectStore {
+  readonly #client: S3Client;
+  readonly #bucket: string;
+  readonly #prefix: string;
+  readonly #warn: S3StoreOptions["warn"];
+  readonly #patienceMs: number;
+
+  constructor({ bucket: { name, prefix, endpoint, region, credentials }, warn, patienceMs = 20_000 }: S3StoreOptions) {
+    this.#bucket = name;
+    this.#prefix = prefix;
+    this.#warn = warn;
+    this.#patienceMs = patienceMs;
+    // Each download holds a connection for as long as its client reads, so a limit would let slow clients block all others.
+    const agent = { keepAlive: true, maxSockets: Number.POSITIVE_INFINITY };
+    this.#client = new S3Client({
+      region,
+      ...(endpoint === null ? {} : { endpoint, forcePathStyle: true }),
+      ...(credentials === null ? {} : { credentials }),
+      // Many compatible stores reject the checksums that the SDK adds by default.
+      requestChecksumCalculation: "WHEN_REQUIRED",
+      responseChecksumValidation: "WHEN_REQUIRED",
+      requestHandler: { connectionTimeout: CONNECT_MS, socketTimeout: patienceMs, httpAgent: agent, httpsAgent: agent },
+    });
+  }
+
+  async put(tenantId: string, hash: string, path: string): Promise<void> {
+    const Body = createReadStream(path, { highWaterMark: 1024 * 1024 });
+    const params = { ...this.#place(tenantId, hash), Body };
+    try {
+      await this.#ask(tenantId, new Upload({ client: this.#client, params, partSize: PART_BYTES, queueSize: PARALLEL_PARTS }).done());
+    } finally {
+      Body.destroy();
+    }
+  }
+
+  async open(tenantId: string, hash: string, { range, signal }: ReadOptions = {}): Promise<AsyncIterable<Uint8Array> | null> {
+    const get = new GetObjectCommand({ ...this.#place(tenantId, hash), ...(range && { Range: `bytes=${range.first}-${range.last}` }) });
+    const found = await this.#ask(tenantId, this.#client.send(get).catch(nullIf("NoSuchKey")));
+    if (found === null) return null;
+    const body = found.Body as Readable & { socket?: { setTimeout(ms: number): void } };
+    // A slow reader makes the connection silent, too. From here on, only the time that the reader waits is limited.
+    body.socket?.setTimeout(0);
+    // A reader receives the error from its iterator.
+    body.on("error", () => undefined);
+    if (signal?.aborted) body.destroy();
+    signal?.addEventListener("abort", () => body.destroy(), { once: true });
+    return this.#read(tenantId, body, signal);
+  }
+
+  async copyTo(tenantId: string, hash: string, path: string): Promise<boolean> {
+    const content = await this.open(tenantId, hash);
+    if (content !== null) await pipeline(content, createWriteStream(path, { flags: "wx" }));
+    return content !== null;
+  }
+
+  async remove(tenantId: string, hash: string): Promise<void> {
+    await this.#ask(tenantId, this.#client.send(new DeleteObjectCommand(this.#place(tenantId, hash))));
+  }
+
+  async *list(tenantId: string): AsyncGenerator<StoredObject> {
+    let ContinuationToken: string | undefined;
+    do {
+      const list = new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#folder(tenantId), ContinuationToken });
+      const page = await this.#ask(tenantId, this.#client.send(list));
+      for (const { Key = "", LastModified = new Date() } of page.Contents ?? []) {
+        const hash = Key.slice(Key.lastIndexOf("/") + 1);
+        if (isHash(hash)) yield { hash, storedAt: LastModified.getTime() };
+      }
+      ContinuationToken = page.NextContinuationToken;
+    } while (ContinuationToken);
+  }
+
+  async removeUnfinished(tenantId: string, before: number): Promise<void> {
+    const Bucket = this.#bucket;
+    let after = {};
+    for (;;) {
+      const list = new ListMultipartUploadsCommand({ Bucket, Prefix: this.#folder(tenantId), ...after });
+      const page = await this.#ask(tenantId, this.#client.send(list).catch(nullIf("NoSuchUpload")));
+      for (const { Key, UploadId, Initiated = new Date() } of page?.Uploads ?? []) {
+        if (Initiated.getTime() >= before) continue;
+        const abort = new AbortMultipartUploadCommand({ Bucket, Key, UploadId });
+        await this.#ask(tenantId, this.#client.send(abort).catch(nullIf("NoSuchUpload")));
+      }
+      if (!page?.IsTruncated) return;
+      after = { KeyMarker: page.NextKeyMarker, UploadIdMarker: page.NextUploadIdMarker };
+    }
+  }
+
+  async check(): Promise<void> {
+    await this.#ask("", this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#prefix, MaxKeys: 1 })));
+  }
+
+  close(): void {
+    this.#client.destroy();
+  }
+
+  async *#read(tenantId: string, body: Readable, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
+    try {
+      yield* withoutPauses<Uint8Array>(body, this.#patienceMs, () => new Error("The store has stopped sending."));
+    } catch (error) {
+      signal?.throwIfAborted();
+      throw this.#unavailable(tenantId, error);
+    } finally {
+      body.destroy();
+    }
+  }
+
+  #ask<T>(tenantId: string, request: Promise<T>): Promise<T> {
+    return request.catch((error: unknown) => {
+      throw this.#unavailable(tenantId, error);
+    });
+  }
+
+  #unavailable(tenantId: string, cause: unknown): GatewayError {
+    this.#warn(tenantId, cause);
+    return new GatewayError("OBJECTS_UNAVAILABLE", "The store of files is unavailable. Retry later.", { retryAfterMs: RETRY_MS });
+  }
+
+  #folder(tenantId: string): string {
+    return `${this.#prefix}${tenantId}/objects/`;
+  }
+
+  #place(tenantId: string, hash: string): { Bucket: string; Key: string } {
+    return { Bucket: this.#bucket, Key: `${this.#folder(tenantId)}${hash.slice(0, 2)}/${hash}` };
+  }
+}
+
+/** Returns a handler that turns one error of S3 into null. */
+function nullIf(name: string): (error: Error) => null {
+  return (error) => {
+    if (error.name !== name) throw error;
+    return null;
+  };
+}

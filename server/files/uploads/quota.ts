@@ -1,0 +1,82 @@
+import type { FileUsage } from "../../../generated/gateway/types.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { isPresent } from "./file-rows.ts";
+
+/** Limits the total size of the files of each tenant. The usage changes in the transactions of the rows, so that no kill can make it wrong. */
+export class Quota {
+  readonly #storage: Storage;
+  readonly #now: () => number;
+  /** Returns the quota of a tenant in bytes. Set while the services are created, as the settings are in a higher layer. */
+  limitOf: (tenantId: string) => Promise<number> = async () => Number.MAX_SAFE_INTEGER;
+
+  /** @param now returns Unix milliseconds */
+  constructor(storage: Storage, now: () => number) {
+    this.#storage = storage;
+    this.#now = now;
+  }
+
+  async usage(tenantId: string): Promise<FileUsage> {
+    const { sql, params } = usageQuery(this.#now());
+    const [[used], quotaBytes] = await Promise.all([
+      this.#storage.query<Omit<FileUsage, "quotaBytes">>({ kind: "registry", tenantId }, sql, params),
+      this.limitOf(tenantId),
+    ]);
+    return { quotaBytes, usedBytes: 0, deletedBytes: 0, reservedBytes: 0, files: 0, ...used };
+  }
+
+  /**
+   * Checks that further bytes fit into the quota, before work is spent on them. Returns the function that records them: it runs statements
+   * in a transaction that checks again.
+   *
+   * @throws GatewayError QUOTA_EXCEEDED, also from the returned function
+   */
+  async admit(tenantId: string, bytes: number): Promise<(statements: readonly Statement[]) => Promise<void>> {
+    const quotaBytes = await this.#check(tenantId, bytes);
+    return async (statements) => {
+      const { sql, params } = usageQuery(this.#now());
+      // Changes a row only if the quota would be exceeded, which rolls the transaction back. It has no other effect.
+      const guard: Statement = {
+        sql: `INSERT INTO objects (hash, size) SELECT '', 0 FROM (${sql}) WHERE usedBytes + ? > ?`,
+        params: [...params, bytes, quotaBytes],
+        expectChanges: 0,
+      };
+      try {
+        await this.#storage.transact({ kind: "registry", tenantId }, [guard, ...statements]);
+      } catch (error) {
+        if (error instanceof StorageError && error.failure === "condition") await this.#check(tenantId, bytes);
+        throw error;
+      }
+    };
+  }
+
+  /** Returns the quota if further bytes fit into it. */
+  async #check(tenantId: string, bytes: number): Promise<number> {
+    const usage = await this.usage(tenantId);
+    if (usage.usedBytes + bytes > usage.quotaBytes) throw exceeded(usage, bytes);
+    return usage.quotaBytes;
+  }
+}
+
+function usageQuery(now: number): { sql: string; params: SqlValue[] } {
+  const [present, ...params] = isPresent(now);
+  return {
+    sql: `SELECT stored + reservedBytes AS usedBytes, deletedBytes, reservedBytes, files FROM
+      (SELECT (SELECT bytes FROM file_totals) + coalesce(sum(size), 0) AS stored,
+        coalesce(sum(size) FILTER (WHERE deleted_at IS NOT NULL), 0) AS deletedBytes,
+        (SELECT files FROM file_totals) + count(*) - count(deleted_at) AS files
+        FROM files INDEXED BY files_temporary WHERE is_counted = 1 AND coalesce(deleted_at, expires_at) IS NOT NULL AND ${present}),
+      (SELECT coalesce(sum(size), 0) AS reservedBytes FROM uploads WHERE is_finished = 0 AND expires_at > ?)`,
+    params: [...params, now],
+  };
+}
+
+function exceeded({ quotaBytes, usedBytes }: FileUsage, bytes: number): GatewayError {
+  return new GatewayError(
+    "QUOTA_EXCEEDED",
+    `The upload has ${bytes} bytes, but only ${Math.max(0, quotaBytes - usedBytes)} of the tenant's ${quotaBytes} bytes are free. ` +
+      "Delete files permanently, or raise the setting files.quotaBytes.",
+  );
+}

@@ -1,0 +1,101 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { UploadedFile } from "../../../generated/gateway/types.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
+import type { Call } from "../../core/request/call.ts";
+import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import type { FileLinks } from "./file-links.ts";
+import { fileReader } from "./file-privacy.ts";
+import { fileResponse } from "./file-response.ts";
+import { allOf, type Condition, type FileRow, isVisibleTo, toUploadedFile, versionOf } from "./file-rows.ts";
+import { newestFirst } from "./newest-first.ts";
+import { fileNotFound, type Uploads } from "./uploads.ts";
+
+/** REST operations of `/api/v1/files`. */
+export class UploadsOperations implements rest.FilesOperations<Call> {
+  readonly #uploads: Uploads;
+  readonly #links: FileLinks;
+
+  constructor(uploads: Uploads, links: FileLinks) {
+    this.#uploads = uploads;
+    this.#links = links;
+  }
+
+  async list({ deleted, ...page }: rest.FilesListInput, { membership }: Call) {
+    const { tenantId, userId } = membership;
+    const restorable: Condition = ["deleted_at IS NOT NULL AND (? OR created_by = ?)", membership.may("file:manage") ? 1 : 0, userId];
+    const which = allOf(deleted ? restorable : ["deleted_at IS NULL"], isListedFor(membership));
+    const { rows, nextCursor } = await newestFirst(page, (before, limit) => this.#uploads.list(tenantId, before, limit, which));
+    return { status: 200, body: { items: rows.map(({ file }) => file), nextCursor } } as const;
+  }
+
+  async usage(_input: rest.FilesUsageInput, { membership: { tenantId } }: Call) {
+    return { status: 200, body: await this.#uploads.usage(tenantId) } as const;
+  }
+
+  async create({ body, keep }: rest.FilesCreateInput, call: Call) {
+    const { tenantId, userId: createdBy } = call.membership;
+    const local = body.map((file) => ({ ...file, createdBy, isKept: keep, quota: "counted" as const }));
+    return created(await this.#uploads.add(tenantId, call.origin, local, (items) => call.keepAnswer(created(items))));
+  }
+
+  async read({ fileId }: rest.FilesReadInput, call: Call) {
+    return versioned(await this.#find(fileId, call));
+  }
+
+  async delete({ fileId, ifMatch, permanent }: rest.FilesDeleteInput, call: Call) {
+    const { membership, origin } = call;
+    const row = await this.#findOwn(fileId, call, permanent);
+    checkIfMatch(ifMatch, etagOf(versionOf(row)), "The file");
+    await (permanent ? this.#uploads.purge(membership.tenantId, origin, row) : this.#uploads.delete(membership.tenantId, origin, row));
+    return { status: 204 } as const;
+  }
+
+  async restore({ fileId }: rest.FilesRestoreInput, call: Call) {
+    const row = await this.#findOwn(fileId, call, true);
+    return versioned(await this.#uploads.restore(call.membership.tenantId, call.origin, row, (one) => call.keepAnswer(versioned(one))));
+  }
+
+  async content({ fileId, ...wanted }: rest.FilesContentInput, call: Call) {
+    const file = toUploadedFile(await this.#find(fileId, call));
+    const { membership, http } = call;
+    return fileResponse(file, wanted, (range) =>
+      this.#uploads.objects.open(membership.tenantId, file.hash, { range, signal: http.closed }),
+    );
+  }
+
+  async sign({ fileId, body }: rest.FilesSignInput, call: Call) {
+    const { id } = await this.#find(fileId, call);
+    return { status: 200, body: await this.#links.sign(call, id, body.expiresInSeconds) } as const;
+  }
+
+  async #find(fileId: string, { membership }: Call): Promise<FileRow> {
+    const row = await this.#uploads.row(membership.tenantId, fileId, isVisibleTo(fileReader(membership)));
+    if (row?.deleted_at !== null) throw fileNotFound();
+    return row;
+  }
+
+  /** Returns a file that the caller may delete and restore. */
+  async #findOwn(fileId: string, { membership }: Call, mayBeDeleted: boolean): Promise<FileRow> {
+    const row = await this.#uploads.row(membership.tenantId, fileId, isListedFor(membership));
+    if (row === null || (row.deleted_at !== null && !mayBeDeleted)) throw fileNotFound();
+    if (row.created_by !== membership.userId) requirePermission(membership, "file:manage", "The file belongs to another user. ");
+    return row;
+  }
+}
+
+/** Returns the condition for files that a caller can list. Managers can list and delete all that take quota, also those they cannot read. */
+function isListedFor(membership: Membership): Condition {
+  const [visible, ...params] = isVisibleTo(fileReader(membership));
+  return [membership.may("file:manage") ? `(${visible} OR is_counted = 1)` : visible, ...params];
+}
+
+function versioned(row: FileRow) {
+  return { status: 200, headers: { etag: etagOf(versionOf(row)) }, body: toUploadedFile(row) } as const;
+}
+
+function created(items: UploadedFile[]) {
+  const [first] = items;
+  if (first === undefined) throw new Error("An upload has at least one file.");
+  return { status: 201, headers: { location: `/api/v1/files/${first.id}`, etag: etagOf(1) }, body: { ...first, items } } as const;
+}

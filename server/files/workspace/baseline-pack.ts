@@ -1,0 +1,135 @@
+import { createHash } from "node:crypto";
+import { type FileHandle, mkdir, open, readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { replaceFile } from "../../core/util/replace-file.ts";
+import type { Content } from "./version-blobs.ts";
+import { nullIfMissing } from "./workspace-path.ts";
+
+/** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
+const WHOLE_BYTES = 256 * 1024;
+/** Number of files that are read concurrently. */
+const CONCURRENCY = 16;
+
+/** A file version in a pack. */
+export interface PackedVersion extends Content {
+  /** Position of the content in the pack; null if the content is not stored. */
+  readonly offset: number | null;
+}
+
+/** An entry in the index of a pack. */
+export interface PackEntry extends PackedVersion {
+  readonly iteration: number;
+  readonly deleted: boolean;
+  readonly stamp: string | null;
+}
+
+/** Parameters of `BaselinePack.add`. */
+export interface AddOptions {
+  /** Opens a file for reading; null if that is impossible. */
+  openFile: (path: string) => Promise<FileHandle | null>;
+  /** Whether a file still has the content that is known of it. */
+  isKnown: (path: string, hash: string) => boolean;
+  /** Once aborted, the remaining files are skipped. */
+  stop: AbortSignal;
+}
+
+/**
+ * Stores the versions of files that no event has reported, all in one file. When a turn changes such a file, `FileVersions` copies the
+ * version to the reported ones.
+ */
+export class BaselinePack {
+  readonly #content: string;
+  readonly #index: string;
+
+  constructor(layout: Layout, sessionId: string) {
+    this.#content = join(layout.baseline(sessionId), "content");
+    this.#index = join(layout.baseline(sessionId), "index.json");
+  }
+
+  /** Reads the index, by path. */
+  async readIndex(): Promise<Map<string, PackEntry>> {
+    const text = await readFile(this.#index, "utf8").catch(nullIfMissing);
+    return new Map(text === null ? [] : (JSON.parse(text) as [string, PackEntry][]));
+  }
+
+  /** Replaces the index. Content that it no longer names stays in the pack. */
+  async writeIndex(entries: readonly (readonly [path: string, entry: PackEntry])[]): Promise<void> {
+    await mkdir(dirname(this.#index), { recursive: true });
+    await replaceFile(this.#index, JSON.stringify(entries));
+  }
+
+  /**
+   * Adds the content of files, and returns their versions by path. Skips files that cannot be opened. Of a file above `iterationBytes`,
+   * and of all files after the first `turnVersionBytes`, only size and hash are computed.
+   */
+  async add(paths: readonly string[], { openFile, isKnown, stop }: AddOptions): Promise<Map<string, PackedVersion>> {
+    const added = new Map<string, PackedVersion>();
+    if (paths.length === 0) return added;
+    await mkdir(dirname(this.#content), { recursive: true });
+    const pack = await open(this.#content, "a");
+    try {
+      const start = (await pack.stat()).size;
+      let end = start;
+      for (let at = 0; at < paths.length && !stop.aborted; at += CONCURRENCY) {
+        const batch = paths.slice(at, at + CONCURRENCY);
+        const contents = await Promise.all(batch.map(async (path) => readSmall(await openFile(path))));
+        for (const [index, path] of batch.entries()) {
+          const content = contents[index] ?? null;
+          if (content === null) continue;
+          if (Buffer.isBuffer(content) && isKnown(path, sha256(content))) continue;
+          const version = await append(pack, end, content, end - start < LIMITS.turnVersionBytes);
+          added.set(path, version);
+          if (version.offset !== null) end += version.size;
+        }
+      }
+    } finally {
+      await pack.close();
+    }
+    return added;
+  }
+
+  /** Reads a version; null if its content is not stored. */
+  async read({ offset, size }: PackedVersion): Promise<Buffer | null> {
+    const pack = offset === null ? null : await open(this.#content).catch(nullIfMissing);
+    if (pack === null) return null;
+    try {
+      const { buffer, bytesRead } = await pack.read({ buffer: Buffer.alloc(size), position: offset });
+      return bytesRead === size ? buffer : null;
+    } finally {
+      await pack.close();
+    }
+  }
+}
+
+/** Reads a small file and closes it. Returns a large one as it is. */
+async function readSmall(file: FileHandle | null): Promise<Buffer | FileHandle | null> {
+  if (file === null) return null;
+  try {
+    if ((await file.stat()).size > WHOLE_BYTES) return file;
+    const bytes = await file.readFile();
+    await file.close();
+    return bytes;
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
+}
+
+/** Writes content to the end of a pack, and closes its file. */
+async function append(pack: FileHandle, end: number, content: Buffer | FileHandle, hasSpace: boolean): Promise<PackedVersion> {
+  const isStored = hasSpace && (Buffer.isBuffer(content) || (await content.stat()).size <= LIMITS.iterationBytes);
+  const hash = createHash("sha256");
+  let size = 0;
+  for await (const chunk of Buffer.isBuffer(content) ? [content] : content.createReadStream({ start: 0 })) {
+    hash.update(chunk);
+    size += chunk.length;
+    if (isStored) await pack.appendFile(chunk);
+  }
+  return { size, hash: hash.digest("hex"), offset: isStored ? end : null };
+}
+
+function sha256(bytes: Buffer): string {
+  return createHash("sha256").update(bytes).digest("hex");
+}

@@ -1,0 +1,137 @@
+import { execFileSync } from "node:child_process";
+import { readdirSync, readlinkSync } from "node:fs";
+import { lstat, mkdir, readdir, readFile, realpath, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { storeAttachment } from "../../agents/runtime/store-attachment.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import { visitWorkspace } from "../../features/import-export/archive/workspace-export.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { IgnoredFolders } from "./ignored-folders.ts";
+import { listPresentFiles } from "./present-files.ts";
+import { startSwapper } from "./testing/swapper.ts";
+import { copyToWorkspace, listFolder, moveToWorkspace, readWorkspaceFile, removeFromWorkspace, writeWorkspaceFile } from "./workspace.ts";
+
+const ROUNDS = Number(process.env["ROUNDS"] ?? 150);
+/** The folder that is exchanged with a link. */
+const FOLDER = "attachments";
+
+/** Creates a workspace, and beside it a folder with the same names, to which the link `link` leads. */
+async function prepare() {
+  const base = await realpath(await temporaryFolder());
+  const [workspace, outside] = [join(base, "workspace"), join(base, "outside")];
+  for (const [folder, content] of [
+    [join(workspace, FOLDER), "inside"],
+    [outside, "secret"],
+  ] as const) {
+    await mkdir(join(folder, "inner", "empty"), { recursive: true });
+    for (const name of ["file", content]) await writeFile(join(folder, "inner", name), content);
+  }
+  await symlink(outside, join(workspace, "link"));
+  return { base, workspace, outside };
+}
+
+/** Returns everything about a folder that an operation could change. */
+async function stateOf(folder: string): Promise<unknown[]> {
+  const paths = ["", ...(await readdir(folder, { recursive: true })).sort()];
+  return Promise.all(paths.map((path) => lstat(join(folder, path)).then(({ ino, mode, ctimeMs }) => [path, ino, mode, ctimeMs])));
+}
+
+function openBelow(folder: string): string[] {
+  return readdirSync("/proc/self/fd").flatMap((descriptor) => {
+    try {
+      return [readlinkSync(`/proc/self/fd/${descriptor}`)].filter((path) => path.startsWith(folder));
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** Operations that return what they have read. */
+const OPERATIONS: Record<string, (workspace: string, base: string, round: number) => Promise<unknown>> = {
+  writing: (workspace) => writeWorkspaceFile(workspace, `${FOLDER}/inner/file`, "written"),
+  "creating folders": (workspace, _base, round) => writeWorkspaceFile(workspace, `${FOLDER}/inner/${round}/new/file`, "written"),
+  copying: (workspace) => copyToWorkspace(workspace, `${FOLDER}/inner/file`, import.meta.filename, 0o755),
+  async moving(workspace, base) {
+    await writeFile(join(base, "staged"), "staged");
+    await moveToWorkspace(workspace, `${FOLDER}/inner/file`, join(base, "staged"));
+  },
+  async deleting(workspace) {
+    await removeFromWorkspace(workspace, `${FOLDER}/inner/file`, "file", "all");
+    await removeFromWorkspace(workspace, `${FOLDER}/inner/empty`, "folder", "folders");
+    await writeWorkspaceFile(workspace, `${FOLDER}/inner/file`, "written");
+  },
+  attaching: (workspace, _base, round) =>
+    storeAttachment({ name: `${round}.txt`, mimeType: "text/plain", data: "" }, workspace, { wroteFile: async () => undefined }),
+  reading: (workspace) => readWorkspaceFile(workspace, `${FOLDER}/inner/file`),
+  listing: (workspace) => listFolder(workspace, `${FOLDER}/inner`, 2, 100),
+  scanning: async (workspace) => [...(await listPresentFiles(workspace, new IgnoredFolders(workspace, []))).present.keys()],
+  async exporting(workspace) {
+    const read: string[] = [];
+    visitWorkspace(
+      workspace,
+      { skipped: new Set(), prefix: "", maxFileBytes: 100 },
+      { file: (path, pieces) => read.push(path, [...pieces].join("")), leftOut: () => undefined },
+    );
+    return read;
+  },
+};
+
+describe.runIf(process.platform === "linux")("while another process replaces a folder by a link", () => {
+  test.each(Object.entries(OPERATIONS))("%s stays inside the workspace, and leaves nothing open", async (_name, operation) => {
+    const { base, workspace, outside } = await prepare();
+    const before = await stateOf(outside);
+    const stop = await startSwapper(join(workspace, FOLDER), join(workspace, "link"));
+    const results: unknown[] = [];
+    for (let round = 0; round < ROUNDS || results.length === 0; round++) {
+      try {
+        results.push(await operation(workspace, base, round));
+      } catch (error) {
+        if (!(error instanceof GatewayError)) expect(error).toMatchObject({ code: "ENOENT" });
+      }
+    }
+    await stop();
+    expect(await stateOf(outside)).toEqual(before);
+    expect(JSON.stringify(results)).not.toContain("secret");
+    expect(openBelow(base)).toEqual([]);
+  });
+
+  test("removing the workspace removes nothing else", async () => {
+    const { base, workspace, outside } = await prepare();
+    for (let count = 0; count < 200; count++) {
+      for (const folder of [outside, join(workspace, FOLDER)]) await writeFile(join(folder, "inner", String(count)), "");
+    }
+    const before = await stateOf(outside);
+    // The link waits outside of the workspace, where it is not removed.
+    await symlink(outside, join(base, "link"));
+    const stop = await startSwapper(join(workspace, FOLDER), join(base, "link"));
+    await removeTree(workspace).catch(() => undefined);
+    await stop();
+    await removeTree(workspace);
+    expect(await stateOf(outside)).toEqual(before);
+    expect(openBelow(base)).toEqual([]);
+  });
+});
+
+test("files are created and removed through links that stay inside the workspace", async () => {
+  const { workspace } = await prepare();
+  await symlink(`${FOLDER}/inner`, join(workspace, "relative"));
+  await symlink(join(workspace, FOLDER), join(workspace, "absolute"));
+  await symlink(`../workspace/${FOLDER}`, join(workspace, "returning"));
+  for (const path of ["relative/a/file", "absolute/inner/b/file", "returning/inner/c/file"]) await writeWorkspaceFile(workspace, path, "x");
+  expect(await removeFromWorkspace(workspace, "relative/file", "file", "none")).toBe(false);
+  expect(await removeFromWorkspace(workspace, "relative/file", "file", "folders")).toBe(true);
+  expect((await readdir(join(workspace, FOLDER, "inner"))).sort()).toEqual(["a", "b", "c", "empty", "inside"]);
+});
+
+test("a named pipe blocks no operation, as a file, as a folder or as a .gitignore", async () => {
+  const { workspace } = await prepare();
+  execFileSync("mkfifo", [join(workspace, "pipe"), join(workspace, ".gitignore")]);
+  await expect(readWorkspaceFile(workspace, "pipe")).rejects.toMatchObject({ code: "FILE_NOT_FOUND" });
+  await expect(listFolder(workspace, "pipe", 1, 10)).rejects.toMatchObject({ code: "FILE_NOT_FOUND" });
+  await expect(writeWorkspaceFile(workspace, "pipe/below", "x")).rejects.toMatchObject({ code: "ENOTDIR" });
+  expect((await listPresentFiles(workspace, new IgnoredFolders(workspace, []))).present.size).toBe(2);
+  await writeWorkspaceFile(workspace, "pipe", "a file");
+  expect(await readFile(join(workspace, "pipe"), "utf8")).toBe("a file");
+});

@@ -1,0 +1,42 @@
+import { constants } from "node:fs";
+import { copyFile, mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { Layout } from "../../core/storage/layout.ts";
+import { BaselinePack } from "./baseline-pack.ts";
+import { isUnreported } from "./known-file.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "./workspace.ts";
+import { nullIfMissing } from "./workspace-path.ts";
+
+const EXECUTABLE = 0o100;
+
+/**
+ * Copies the versions that no event has reported to another session, and writes those files to its workspace.
+ *
+ * @param reported returns the newest version of a file in the log of the other session
+ */
+export async function copyBaseline(
+  layout: Layout,
+  from: string,
+  to: string,
+  reported: (path: string) => { iteration: number } | undefined,
+): Promise<void> {
+  const pack = new BaselinePack(layout, from);
+  const index = await pack.readIndex();
+  if (index.size === 0) return;
+  await mkdir(layout.baseline(to), { recursive: true });
+  const [source, target] = [layout.baseline(from), layout.baseline(to)];
+  await copyFile(join(source, "content"), join(target, "content"), constants.COPYFILE_FICLONE).catch(nullIfMissing);
+  await new BaselinePack(layout, to).writeIndex([...index]);
+  await mkdir(layout.workspace(to), { recursive: true });
+  for (const [path, entry] of index) {
+    const content = entry.deleted || !isUnreported(entry, reported(path)) ? null : await pack.read(entry);
+    if (content === null) continue;
+    await writeWorkspaceFile(layout.workspace(to), path, content, await executableMode(layout.workspace(from), path));
+  }
+}
+
+/** Returns the mode of a workspace file if it is executable, for a copy of it. */
+export async function executableMode(workspace: string, path: string): Promise<number | undefined> {
+  const original = await statWorkspaceEntry(workspace, path);
+  return original?.isFile() && (original.mode & EXECUTABLE) !== 0 ? original.mode : undefined;
+}

@@ -1,0 +1,368 @@
+import { readFile } from "node:fs/promises";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { FileChanged, FileRestored, FilesSkipped } from "../../../generated/gateway/types.ts";
+import type { LogBody } from "../../../generated/runtime/handler-types.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { BaselinePack } from "./baseline-pack.ts";
+import { EarlierState, fileSystemTime } from "./earlier-state.ts";
+import { IgnoredFolders } from "./ignored-folders.ts";
+import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
+import { readPlacedSkills } from "./placed-skills.ts";
+import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
+import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
+import { hashOf, VersionBlobs } from "./version-blobs.ts";
+import { fileContents, statWorkspaceEntry } from "./workspace.ts";
+import { normalizePath, nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "./workspace-path.ts";
+
+/** A file changed by a turn: the event `file_changed` without its turn. */
+export type FileChange = Omit<LogBody<FileChanged>, "type" | "turnId">;
+
+/** Files whose version could not be stored: the event `files_skipped` without its turn. */
+export type SkippedFiles = Omit<LogBody<FilesSkipped>, "type" | "turnId">;
+
+/** A restored file: the event `file_restored` without its user. */
+export type RestoredFile = Omit<LogBody<FileRestored>, "type" | "userId">;
+
+/** Callbacks for the results of `captureAll`. */
+export interface CaptureReport {
+  changed(change: FileChange): void;
+  skipped(files: SkippedFiles): void;
+}
+
+export interface FileVersionsOptions {
+  /** Whether the session has no log yet, so that there are no earlier versions to load. */
+  isNew: boolean;
+  /** Whether the session has run a turn. */
+  hasRunTurns: boolean;
+}
+
+type ListedFile = readonly [path: string, file: PresentFile];
+
+interface FileRow {
+  path: string;
+  iteration: number;
+  size: number;
+  hash: string;
+  deleted: number;
+}
+
+/** Number of files that are processed concurrently. */
+const CONCURRENCY = 16;
+
+/**
+ * Stores the version of each workspace file at the end of a turn, by the hash of its content. The content for every `file_changed`
+ * event can be read back.
+ */
+export class FileVersions {
+  readonly #storage: Storage;
+  readonly #sessionId: string;
+  readonly #workspace: string;
+  readonly #blobs: VersionBlobs;
+  readonly #pack: BaselinePack;
+  #known: Map<string, KnownFile> | undefined;
+  /** The latest listing of the whole workspace; undefined if there is none, or if it is outdated. */
+  #listing: PresentFiles | undefined;
+  /** Result of `fileSystemTime` at the start of the latest turn. */
+  #turnStartedAt: Promise<number> = Promise.resolve(0);
+  #hasRunTurns: boolean;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(storage: Storage, sessionId: string, { isNew, hasRunTurns }: FileVersionsOptions) {
+    this.#storage = storage;
+    this.#sessionId = sessionId;
+    this.#workspace = storage.layout.workspace(sessionId);
+    this.#blobs = new VersionBlobs(storage.layout, sessionId);
+    this.#pack = new BaselinePack(storage.layout, sessionId);
+    this.#hasRunTurns = hasRunTurns;
+    if (isNew) this.#known = new Map();
+  }
+
+  /** Records the start of a turn. Files from before it are not its own. */
+  noteTurnStart(): void {
+    this.#turnStartedAt = fileSystemTime(this.#storage.layout.session(this.#sessionId));
+  }
+
+  /** Records which files exist, and their content unless a turn has run. Call it before an agent starts. */
+  async prepareForAgent(stop: AbortSignal): Promise<void> {
+    if (!this.#hasRunTurns) return this.captureBaseline("", stop);
+    await this.#serialize(async () => {
+      this.#listing ??= await this.#list();
+    });
+  }
+
+  /**
+   * Records the files of the workspace as they are, without events. The first turn that changes such a file reports this version as
+   * `baseline`. Call it after other programs than the agent have placed or removed files.
+   *
+   * @param folder the folder that they have changed, relative to the workspace
+   * @param stop once aborted, the remaining files are skipped; the next turn reports them as created
+   */
+  captureBaseline(folder = "", stop: AbortSignal = new AbortController().signal): Promise<void> {
+    return this.#serialize(async () => {
+      const start = normalizePath(folder);
+      await resolveInside(this.#workspace, start);
+      const known = await this.#knownFiles();
+      const listing = await this.#list(start);
+      this.#listing = start === "" ? listing : undefined;
+      const removed: string[] = [];
+      for (const [path, file] of known) {
+        const isInFolder = start === "" || path.startsWith(`${start}/`);
+        if (isInFolder && !file.deleted && (await this.#isDeleted(path, listing))) removed.push(path);
+      }
+      await this.#addToBaseline(changedFiles(listing, known), removed, stop);
+    });
+  }
+
+  /**
+   * Stores the new versions of all changed files, and reports each one immediately.
+   *
+   * @param stop once aborted, the remaining files are skipped; the next capture stores them
+   */
+  captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
+    this.#hasRunTurns = true;
+    return this.#serialize(async () => {
+      const known = await this.#knownFiles();
+      const earlier = await this.#earlierState();
+      this.#listing = undefined;
+      const listing = await this.#list();
+      this.#listing = listing;
+      const skipped = new SkippedCount();
+      if (!listing.isWhole) skipped.add("files");
+      let changed = changedFiles(listing, known);
+      // A file that only came into view is not a change of the turn. If it cannot be recorded as a baseline, it is reported after all.
+      const uncovered = changed.filter(([path, file]) => earlier?.isUncovered(path, file));
+      const recorded = await this.#addToBaseline(uncovered, [], stop).catch((error: NodeJS.ErrnoException) => void reasonOf(error));
+      changed = changed.filter(([path]) => !recorded?.has(path));
+      let bytes = 0;
+      for (let at = 0; at < changed.length; at += CONCURRENCY) {
+        if (stop.aborted) skipped.add("stopped", changed.length - at);
+        else if (bytes > LIMITS.turnVersionBytes) skipped.add("bytes", changed.length - at);
+        if (stop.aborted || bytes > LIMITS.turnVersionBytes) break;
+        const captures = changed.slice(at, at + CONCURRENCY).map(([path, file]) => this.#capture(path, file, earlier).catch(reasonOf));
+        for (const outcome of await Promise.all(captures)) {
+          if (typeof outcome === "string") skipped.add(outcome);
+          else if (outcome !== null) report.changed(outcome);
+          if (outcome !== null && typeof outcome !== "string") bytes += outcome.size;
+        }
+      }
+      for (const [path, file] of known) {
+        if (!file.deleted && (await this.#isDeleted(path, listing))) report.changed(await this.#captureDeletion(path, file));
+      }
+      for (const files of skipped.all) report.skipped(files);
+    });
+  }
+
+  /** Stores the new version of a file. Returns null if the file is unchanged or ignored. */
+  captureOne(given: string): Promise<FileChange | null> {
+    return this.#serialize(async () => {
+      await this.#knownFiles();
+      const found = await withEntry(this.#workspace, normalizePath(given), {}, async ({ path, facts }) => ({ path, facts }));
+      if (!found?.facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(found.path))) return null;
+      const outcome = await this.#capture(found.path, presentFile(found.facts), await this.#earlierState());
+      return outcome === "unreadable" ? null : outcome;
+    });
+  }
+
+  /** Returns the paths of the files that were created, changed or deleted since their newest version. Records nothing. */
+  unrecordedPaths(): Promise<string[]> {
+    return this.#serialize(async () => {
+      const known = await this.#knownFiles();
+      const listing = await this.#list();
+      const paths: string[] = [];
+      for (const [path] of changedFiles(listing, known)) {
+        const file = await openInside(this.#workspace, path).catch(nullIfOutside);
+        if (file !== null && !isNewest(known.get(path), await hashOf(file))) paths.push(path);
+      }
+      for (const [path, file] of known) if (!file.deleted && (await this.#isDeleted(path, listing))) paths.push(path);
+      return paths;
+    });
+  }
+
+  /**
+   * Restores stored versions of files. Content that they replace gets a version if it has none.
+   *
+   * @param commit records the restore. `left` has the paths whose version is not stored. If it throws, nothing is changed.
+   */
+  restore(
+    targets: readonly RestoreTarget[],
+    options: RestoreOptions,
+    commit: (changes: RestoredFile[], left: string[]) => Promise<void>,
+    warn: (message: string, error: unknown) => void,
+  ): Promise<void> {
+    return this.#serialize(async () => {
+      const known = await this.#knownFiles();
+      const staged = await StagedRestore.stage(this.#storage.layout, this.#sessionId, targets, options);
+      const restored: RestoredFile[] = [];
+      for (const target of staged.targets) {
+        const last = known.get(target.path);
+        const baseline = await this.#keepUnrecorded(target, last);
+        const file = restoredVersion(
+          target,
+          baseline ? { ...baseline, iteration: nextUnreported(last), deleted: false, stamp: null } : last,
+        );
+        if (file !== null) restored.push({ ...file, ...(baseline ? { baseline } : await this.#reportBaseline(last)) });
+      }
+      const stagedTargets = new Set(staged.targets);
+      const left = targets.flatMap((target) => (stagedTargets.has(target) ? [] : [target.path]));
+      try {
+        await commit(restored, left);
+      } catch (error) {
+        await staged.discard();
+        throw error;
+      }
+      for (const { path, iteration, size, hash, change } of restored) {
+        known.set(path, { iteration, size, hash, deleted: change === "deleted", stamp: null });
+      }
+      await staged.apply(warn);
+      // Without a listing, the next turn only records less about the files that it creates.
+      this.#listing = await this.#list().catch(() => undefined);
+    });
+  }
+
+  /** Runs captures one after the other. Concurrent ones could assign two numbers to the same version. */
+  #serialize<T>(run: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(run);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  async #knownFiles(): Promise<Map<string, KnownFile>> {
+    if (this.#known !== undefined) return this.#known;
+    const database = { kind: "session", sessionId: this.#sessionId } as const;
+    const rows = await this.#storage.query<FileRow>(database, "SELECT path, iteration, size, hash, deleted FROM files", []);
+    const known = new Map<string, KnownFile>(
+      rows.map(({ path, iteration, size, hash, deleted }) => [path, { iteration, size, hash, deleted: deleted === 1, stamp: null }]),
+    );
+    for (const [path, entry] of await this.#pack.readIndex()) if (isUnreported(entry, known.get(path))) known.set(path, entry);
+    this.#known = known;
+    return known;
+  }
+
+  async #list(start = ""): Promise<PresentFiles> {
+    return listPresentFiles(this.#workspace, await this.#ignoredFolders(), start);
+  }
+
+  async #earlierState(): Promise<EarlierState | undefined> {
+    return this.#listing && new EarlierState(this.#listing, await this.#turnStartedAt);
+  }
+
+  /** Records versions and removals without events. Returns the versions that it has added, by path. */
+  async #addToBaseline(files: readonly ListedFile[], removed: readonly string[], stop: AbortSignal): Promise<ReadonlyMap<string, unknown>> {
+    const known = await this.#knownFiles();
+    const added = await this.#pack.add(
+      files.map(([path]) => path),
+      {
+        openFile: (path) => openInside(this.#workspace, path).catch(nullIfOutside),
+        isKnown: (path, hash) => isNewest(known.get(path), hash),
+        stop,
+      },
+    );
+    for (const [path, { stamp }] of files) {
+      const version = added.get(path);
+      if (version === undefined || isNewest(known.get(path), version.hash)) continue;
+      known.set(path, { ...version, iteration: nextUnreported(known.get(path)), deleted: false, stamp });
+    }
+    for (const path of removed) forget(known, path);
+    if (added.size === 0 && removed.length === 0) return added;
+    // Forks from before a change need the version that the change has replaced.
+    const replaced = [...(await this.#pack.readIndex())].filter(([path]) => known.has(path) && known.get(path)?.offset === undefined);
+    await this.#pack.writeIndex([...replaced, ...[...known].flatMap(toPackEntry)]);
+    return added;
+  }
+
+  async #ignoredFolders(): Promise<IgnoredFolders> {
+    const placed = await readPlacedSkills(this.#storage.layout, this.#sessionId);
+    return new IgnoredFolders(
+      this.#workspace,
+      placed.map(({ folder }) => folder),
+    );
+  }
+
+  /** Whether a file no longer exists. One that a listing has left out may still be there. */
+  async #isDeleted(path: string, listing: PresentFiles): Promise<boolean> {
+    const reason = unlistedReason(listing, path);
+    if (reason === "excluded") return !(await statWorkspaceEntry(this.#workspace, path))?.isFile();
+    return reason !== "unreadable" && !listing.present.has(path);
+  }
+
+  async #capture(path: string, found: PresentFile, state: EarlierState | undefined): Promise<FileChange | "unreadable" | null> {
+    const files = await this.#knownFiles();
+    const known = files.get(path);
+    const { stamp } = found;
+    const file = await openInside(this.#workspace, path).catch(nullIfOutside);
+    if (file === null) {
+      // The file may also have been deleted, or replaced by a link that leads out of the workspace.
+      return !state?.isUntouched(found) && (await statWorkspaceEntry(this.#workspace, path))?.isFile() ? "unreadable" : null;
+    }
+    const kept = await this.#blobs.keep(file, known?.deleted ? undefined : known?.hash);
+    if (known !== undefined && isNewest(known, kept.hash)) {
+      known.stamp = stamp;
+      return null;
+    }
+    const iteration = (known?.iteration ?? 0) + 1;
+    const change = known === undefined || known.deleted ? "created" : "modified";
+    const reported = await this.#reportBaseline(known);
+    const earlier = change === "created" ? state?.earlierOf(path, found, files) : undefined;
+    files.set(path, { ...kept, iteration, deleted: false, stamp });
+    return { path, iteration, ...kept, change, ...reported, ...(earlier === undefined ? {} : { earlier }) };
+  }
+
+  async #captureDeletion(path: string, file: KnownFile): Promise<FileChange> {
+    const { iteration, size, hash } = file;
+    const reported = await this.#reportBaseline(file);
+    this.#known?.set(path, { iteration, size, hash, deleted: true, stamp: null });
+    return { path, iteration, size: 0, hash, change: "deleted", ...reported };
+  }
+
+  /** Stores the content that a restore would destroy, such as an edit by hand after the last turn. Returns null if there is none. */
+  async #keepUnrecorded({ path, hash }: RestoreTarget, last: KnownFile | undefined): Promise<FileChange["baseline"] | null> {
+    const file = await openInside(this.#workspace, path, { follows: "none" }).catch(nullIfOutside);
+    if (file === null) return null;
+    const kept = await this.#blobs.keep(file, last?.deleted ? undefined : last?.hash);
+    return kept.hash === hash || isNewest(last, kept.hash) ? null : kept;
+  }
+
+  /** Stores the version of a file that no event has reported, and returns it for the event of the file's next change. */
+  async #reportBaseline(file: KnownFile | undefined): Promise<Pick<FileChange, "baseline">> {
+    if (file?.offset === undefined || file.deleted) return {};
+    const { size, hash, offset } = file;
+    const content = await this.#pack.read({ size, hash, offset });
+    if (content !== null) await this.#blobs.keepBytes(content);
+    return { baseline: { size, hash } };
+  }
+}
+
+/** Returns the files of a listing that may differ from their newest version. */
+function changedFiles({ present }: PresentFiles, known: ReadonlyMap<string, KnownFile>): ListedFile[] {
+  return [...present].filter(([path, { stamp }]) => stamp === null || known.get(path)?.stamp !== stamp);
+}
+
+/** Counts the files whose version could not be stored, by reason. */
+class SkippedCount {
+  readonly #counts = new Map<string, number>();
+
+  add(reason: string, count = 1): void {
+    this.#counts.set(reason, (this.#counts.get(reason) ?? 0) + count);
+  }
+
+  get all(): SkippedFiles[] {
+    return [...this.#counts].map(([reason, count]) => ({ reason, count }));
+  }
+}
+
+/** Returns the reason why a file version could not be stored. Rethrows errors that do not come from the file system. */
+function reasonOf(error: NodeJS.ErrnoException): "unreadable" | "storage" {
+  if (error.syscall === undefined && error.errno === undefined) throw error;
+  return error.code === "EACCES" || error.code === "EPERM" ? "unreadable" : "storage";
+}
+
+/** Reads a stored file version. Returns null if the file was too large to be stored. */
+export async function readVersion(
+  storage: Storage,
+  sessionId: string,
+  path: string,
+  hash: string,
+): Promise<ReturnType<typeof fileContents> | null> {
+  const bytes = await readFile(storage.layout.blob(sessionId, hash)).catch(nullIfMissing);
+  return bytes === null ? null : fileContents(path, bytes);
+}

@@ -1,0 +1,128 @@
+import type {
+  FilesHandlers,
+  GetFileAtIterationReceived,
+  GetFileHistoryReceived,
+  ListFilesReceived,
+  ReadFileReceived,
+} from "../../../generated/gateway/handlers.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { FileContents, FileEntry, FileIteration } from "../../../generated/gateway/types.ts";
+import type { Call, SessionRef } from "../../core/request/call.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { readVersion } from "./file-versions.ts";
+import { readKeptFile } from "./kept-files.ts";
+import { listFolder, readWorkspaceFile } from "./workspace.ts";
+import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
+
+/** Reads the workspace files of a session: the current ones and earlier versions. */
+export class FilesService implements FilesHandlers<Call> {
+  readonly #storage: Storage;
+
+  constructor(storage: Storage) {
+    this.#storage = storage;
+  }
+
+  async listFiles({ sessionId, path, depth }: ListFilesReceived, call: Call) {
+    return { sessionId, path: normalizePath(path), entries: limitPageBytes(await this.entries(call.session, path, depth)) };
+  }
+
+  async readFile({ sessionId, path }: ReadFileReceived, call: Call) {
+    return { sessionId, ...(await this.contents(call.session, path)) };
+  }
+
+  async fileHistory({ sessionId, path }: GetFileHistoryReceived, call: Call) {
+    const newest = (await this.iterations(call.session, path)).reverse();
+    return { sessionId, path: normalizePath(path), iterations: limitPageBytes(newest).reverse() };
+  }
+
+  async fileAtIteration({ sessionId, path, iteration }: GetFileAtIterationReceived, call: Call) {
+    return { sessionId, ...(await this.version(call.session, path, iteration)) };
+  }
+
+  /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */
+  async entries(session: SessionRef, given: string, depth: number): Promise<FileEntry[]> {
+    const path = normalizePath(given);
+    const entries = await listFolder(this.#workspace(session), path, depth, LIMITS.listedFiles);
+    if (session.log.committedSeq === 0 || entries.length === 0) return entries;
+    const rows = await this.#query<{ path: string; iteration: number }>(
+      session,
+      "SELECT path, iteration FROM files WHERE deleted = 0 AND path IN (SELECT value FROM json_each(?))",
+      [JSON.stringify(entries.map((entry) => entry.path))],
+    );
+    const iterations = new Map(rows.map((row) => [row.path, row.iteration]));
+    return entries.map((entry) => {
+      const iteration = iterations.get(entry.path);
+      return iteration === undefined ? entry : { ...entry, iteration };
+    });
+  }
+
+  /** @throws GatewayError FILE_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE */
+  contents(session: SessionRef, path: string): Promise<FileContents> {
+    return readWorkspaceFile(this.#workspace(session), path);
+  }
+
+  /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */
+  async iterations(session: SessionRef, given: string): Promise<FileIteration[]> {
+    const path = normalizePath(given);
+    const rows = await this.#versions(session, path);
+    if (rows.length === 0 && !(await isFile(this.#workspace(session), path))) throw fileNotFound();
+    return rows;
+  }
+
+  /** @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE */
+  async version(session: SessionRef, given: string, iteration: number): Promise<FileContents> {
+    const path = normalizePath(given);
+    // Reject links that lead out of the workspace, as everywhere, although stored versions are not read through them.
+    await resolveInside(this.#workspace(session), path);
+    const rows = await this.#versions(session, path);
+    if (rows.length === 0) throw fileNotFound();
+    const version = rows.find((row) => row.iteration === iteration);
+    if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
+    const contents = version.size > LIMITS.fileBytes ? null : await readVersion(this.#storage, session.record.id, path, version.hash);
+    if (contents === null) throw new GatewayError("FILE_TOO_LARGE", `The file exceeds the maximum size of ${LIMITS.fileBytes} bytes.`);
+    return { ...contents, iteration };
+  }
+
+  /**
+   * Returns the content of a file that an event of the session links to.
+   *
+   * @throws GatewayError FILE_NOT_FOUND
+   */
+  async kept(session: SessionRef, hash: string): Promise<AsyncIterable<Uint8Array>> {
+    const bytes = await readKeptFile(this.#storage.layout, session.record.id, hash);
+    if (bytes === null) throw new GatewayError("FILE_NOT_FOUND", "The session has no stored file with this hash.");
+    return bytes;
+  }
+
+  async #versions(session: SessionRef, path: string): Promise<FileIteration[]> {
+    if (session.log.committedSeq === 0) return [];
+    return this.#query<FileIteration & Record<string, never>>(
+      session,
+      "SELECT iteration, ts AS timestamp, size, hash FROM file_iterations WHERE path = ? ORDER BY iteration",
+      [path],
+    );
+  }
+
+  async #query<Row>(session: SessionRef, sql: string, params: string[]): Promise<Row[]> {
+    const sessionId = session.record.id;
+    await this.#storage.applyJournal({ sessionId });
+    return this.#storage.query<Row>({ kind: "session", sessionId }, sql, params);
+  }
+
+  #workspace(session: SessionRef): string {
+    return this.#storage.layout.workspace(session.record.id);
+  }
+}
+
+/** Whether a regular file exists, even if no version of it is stored. */
+async function isFile(workspace: string, path: string): Promise<boolean> {
+  const file = await openInside(workspace, path);
+  await file?.close();
+  return file !== null;
+}
+
+function fileNotFound(): GatewayError {
+  return new GatewayError("FILE_NOT_FOUND", "File not found in the workspace of the session.");
+}

@@ -1,0 +1,141 @@
+import { lstat as lstatWithCallback, type Stats } from "node:fs";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { OpenFolder } from "../../core/util/open-folder.ts";
+import type { IgnoredFolders } from "./ignored-folders.ts";
+import { isWithin, nullIfMissing, withFolder } from "./workspace-path.ts";
+
+/** Coarsest resolution of timestamps in common file systems. */
+const TIME_STEP_MS = 2000;
+/** Number of files whose metadata is read concurrently. */
+const CONCURRENCY = 16;
+/** Maximum length of an absolute path on Linux, in bytes. Through an open folder, longer ones can be reached. */
+const PATH_BYTES = 4095;
+
+/** Takes less CPU time than the `lstat` of `node:fs/promises`. */
+const lstat = promisify(lstatWithCallback);
+
+/** Metadata of a regular file. */
+export interface PresentFile {
+  /** Value that changes when the file changes; null if the last change is so recent that another one could have the same timestamp. */
+  readonly stamp: string | null;
+  readonly inode: number;
+  /** Size in bytes. */
+  readonly size: number;
+  /** Creation time in milliseconds, which a move keeps; null if the file system does not record it. */
+  readonly createdAt: number | null;
+  /** Time of the last change of the content, in milliseconds. */
+  readonly modifiedAt: number;
+  /** Time of the last change of content, name or mode, in milliseconds. */
+  readonly changedAt: number;
+}
+
+/**
+ * Reason why a path, and everything below it, is not listed.
+ * - `excluded`: it is an ignored folder, or lies beyond `workspaceFiles`.
+ * - `special`: it is a link, a pipe, a socket or a device.
+ */
+export type UnlistedReason = "excluded" | "special" | "unreadable";
+
+/** Listing of a workspace. A path that neither map covers does not exist. */
+export interface PresentFiles {
+  readonly present: Map<string, PresentFile>;
+  readonly unlisted: Map<string, UnlistedReason>;
+  /** False if there are more than `workspaceFiles`. */
+  isWhole: boolean;
+}
+
+/**
+ * Lists the files of a workspace, except those in ignored folders. Shallow files come first.
+ *
+ * @param start folder to list, relative to the workspace
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
+ */
+export async function listPresentFiles(workspace: string, ignored: IgnoredFolders, start = ""): Promise<PresentFiles> {
+  const listing: PresentFiles = { present: new Map(), unlisted: new Map(), isWhole: true };
+  if (start !== "" && (await ignored.containsFile(`${start}/file`))) {
+    listing.unlisted.set(start, "excluded");
+    return listing;
+  }
+  const listed = await withFolder(workspace, "", {}, async (root) => {
+    const folders = [start];
+    const add = async (path: string) => {
+      if (path === "") return addFolder(listing, root, path, ignored, folders);
+      const folder = await OpenFolder.openUnlessLink(join(root.path, path));
+      await folder.use(async () => {
+        if (isWithin(root.path, folder.path)) await addFolder(listing, folder, path, ignored, folders);
+        else listing.unlisted.set(path, "special");
+      });
+    };
+    for (const path of folders) {
+      if (listing.isWhole) await add(path).catch((error: NodeJS.ErrnoException) => noteFailure(listing, path, error));
+      else listing.unlisted.set(path, "excluded");
+    }
+  });
+  if (listed === null) listing.unlisted.set("", "excluded");
+  return listing;
+}
+
+/** Adds the entries of a folder to a listing, and its folders to `folders`. */
+async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, ignored: IgnoredFolders, folders: string[]): Promise<void> {
+  const { present, unlisted } = listing;
+  const children = await readdir(folder.location, { withFileTypes: true });
+  ignored.noteListing(at, children);
+  const pathOf = (name: string) => (at === "" ? name : `${at}/${name}`);
+  const nameBytes = PATH_BYTES - Buffer.byteLength(folder.path) - 1;
+  const files: string[] = [];
+  for (const child of children) {
+    const path = pathOf(child.name);
+    if (Buffer.byteLength(child.name) > nameBytes) unlisted.set(path, "unreadable");
+    else if (child.isFile()) files.push(child.name);
+    else if (!child.isDirectory()) unlisted.set(path, "special");
+    else if (await ignored.has(path)) unlisted.set(path, "excluded");
+    else folders.push(path);
+  }
+  const room = LIMITS.workspaceFiles - present.size;
+  if (files.length > room) listing.isWhole = false;
+  // The names of the remaining files could fill the memory, so that many count as their folder.
+  if (files.length > room + LIMITS.workspaceFiles) unlisted.set(at, "excluded");
+  else for (const name of files.slice(room)) unlisted.set(pathOf(name), "excluded");
+  for (let from = 0; from < Math.min(files.length, room); from += CONCURRENCY) {
+    const names = files.slice(from, Math.min(from + CONCURRENCY, room));
+    const facts = await Promise.all(
+      names.map((name) => lstat(folder.entry(name)).catch((error) => noteFailure(listing, pathOf(name), error))),
+    );
+    for (const [index, name] of names.entries()) {
+      const found = facts[index];
+      if (found?.isFile()) present.set(pathOf(name), presentFile(found));
+    }
+  }
+}
+
+function noteFailure({ unlisted }: PresentFiles, path: string, error: NodeJS.ErrnoException): null {
+  if (error.code !== "ENOENT") unlisted.set(path, error.code === "ENOTDIR" ? "special" : "unreadable");
+  return nullIfMissing(error);
+}
+
+/** Returns why a listing says nothing about a path; undefined if it does. */
+export function unlistedReason({ present, unlisted }: PresentFiles, path: string): UnlistedReason | undefined {
+  if (present.has(path)) return undefined;
+  for (let end = path.length; end > 0; end = path.lastIndexOf("/", end - 1)) {
+    const reason = unlisted.get(path.slice(0, end));
+    if (reason !== undefined) return reason;
+  }
+  return unlisted.get("");
+}
+
+export function presentFile({ ino, size, mtimeMs, ctimeMs, birthtimeMs }: Stats): PresentFile {
+  const isRecent = Date.now() - Math.max(mtimeMs, ctimeMs) < TIME_STEP_MS;
+  // macOS moves the creation time back when a program such as tar sets an earlier modification time.
+  const isBackdated = process.platform === "darwin" && birthtimeMs === mtimeMs;
+  return {
+    stamp: isRecent ? null : `${ino}:${size}:${mtimeMs}:${ctimeMs}`,
+    inode: ino,
+    size,
+    createdAt: birthtimeMs > 0 && !isBackdated ? birthtimeMs : null,
+    modifiedAt: mtimeMs,
+    changedAt: ctimeMs,
+  };
+}

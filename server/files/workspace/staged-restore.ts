@@ -1,0 +1,137 @@
+import { constants, createWriteStream } from "node:fs";
+import { copyFile, link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { join, posix } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { moveToWorkspace, removeFromWorkspace } from "./workspace.ts";
+import { nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
+
+/** State of a file after a restore. */
+export interface RestoreTarget {
+  readonly path: string;
+  /** Size in bytes. */
+  readonly size: number;
+  /** Hash of a stored version; null to delete the file. */
+  readonly hash: string | null;
+  /** File of the workspace that has the content, if no version of it is stored. Another target has to delete or replace it. */
+  readonly source?: string;
+  /** Links and empty folders that are removed, in this order, to make room for the file. */
+  readonly obstacles?: readonly string[];
+}
+
+/** Additional effects of a restore. */
+export interface RestoreOptions {
+  /** `seq` of the last event before those of the restore. */
+  readonly afterSeq: number;
+  /** Whether the agent loses its memory of the session. */
+  readonly forgetsAgent: boolean;
+}
+
+interface Plan extends RestoreOptions {
+  /** The files in the folder are named by the index of their target. */
+  readonly targets: readonly RestoreTarget[];
+}
+
+/** Reports a file that could not be restored. */
+type Warn = (message: string, error: unknown) => void;
+
+const PLAN = "plan.json";
+
+/**
+ * A restore of workspace files that takes effect completely or not at all. Everything that needs space on the disk happens first. After
+ * the events of the restore are committed, files are only moved and deleted, if necessary by the next process.
+ */
+export class StagedRestore {
+  /** Targets whose content is stored. */
+  readonly targets: readonly RestoreTarget[];
+  readonly #layout: Layout;
+  readonly #sessionId: string;
+  readonly #plan: Plan;
+
+  private constructor(layout: Layout, sessionId: string, plan: Plan) {
+    this.#layout = layout;
+    this.#sessionId = sessionId;
+    this.#plan = plan;
+    this.targets = plan.targets;
+  }
+
+  /** Copies the stored versions. Omits those that are missing. */
+  static async stage(layout: Layout, sessionId: string, given: readonly RestoreTarget[], options: RestoreOptions): Promise<StagedRestore> {
+    const folder = layout.restoring(sessionId);
+    await rm(folder, { recursive: true, force: true });
+    await mkdir(folder, { recursive: true });
+    const targets: RestoreTarget[] = [];
+    for (const target of given) {
+      const copy = join(folder, String(targets.length));
+      if (target.source !== undefined) await stageWorkspaceFile(layout.workspace(sessionId), target.source, copy);
+      const copied =
+        target.hash === null ||
+        target.source !== undefined ||
+        (await copyFile(layout.blob(sessionId, target.hash), copy, constants.COPYFILE_FICLONE).catch(nullIfMissing)) !== null;
+      if (copied) targets.push(target);
+    }
+    const plan = { ...options, targets };
+    await writeFile(join(folder, `${PLAN}.new`), JSON.stringify(plan));
+    await rename(join(folder, `${PLAN}.new`), join(folder, PLAN));
+    return new StagedRestore(layout, sessionId, plan);
+  }
+
+  /**
+   * Completes the restore that an earlier process has begun, or discards it if its events were not committed.
+   *
+   * @param isCommitted whether the log has an event of a restore after the given one
+   */
+  static async finish(layout: Layout, sessionId: string, isCommitted: (afterSeq: number) => Promise<boolean>, warn: Warn): Promise<void> {
+    const text = await readFile(join(layout.restoring(sessionId), PLAN), "utf8").catch(nullIfMissing);
+    if (text === null) return;
+    const staged = new StagedRestore(layout, sessionId, JSON.parse(text) as Plan);
+    if (await isCommitted(staged.#plan.afterSeq)) await staged.apply(warn);
+    else await staged.discard();
+  }
+
+  /** Changes the workspace. Call it when the events are committed. Can be repeated. */
+  async apply(warn: Warn): Promise<void> {
+    const workspace = this.#layout.workspace(this.#sessionId);
+    const attempt = (change: Promise<void>) => change.catch((error: unknown) => warn("restoring a file failed", error));
+    await whenNotHeld();
+    if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
+    // A deleted file may be in the place of a folder that is needed.
+    for (const { path, hash } of this.targets) if (hash === null) await attempt(removeFile(workspace, path));
+    for (const [index, { path, hash, obstacles = [] }] of this.targets.entries()) {
+      for (const obstacle of obstacles) await attempt(removeObstacle(workspace, obstacle));
+      if (hash !== null) await attempt(moveToWorkspace(workspace, path, join(this.#layout.restoring(this.#sessionId), String(index))));
+    }
+    await this.discard();
+  }
+
+  async discard(): Promise<void> {
+    const folder = this.#layout.restoring(this.#sessionId);
+    // Without its plan, the rest of the folder has no meaning.
+    await whenNotHeld();
+    await rm(join(folder, PLAN), { force: true });
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Gives a file of the workspace a second name outside of it, or copies it if the file system has no hard links. */
+async function stageWorkspaceFile(workspace: string, path: string, staged: string): Promise<void> {
+  await withEntry(workspace, path, { follows: "none" }, ({ location }) => link(location, staged).catch(() => undefined));
+  if ((await lstat(staged).catch(nullIfMissing))?.isFile()) return;
+  await rm(staged, { force: true });
+  const file = await openInside(workspace, path, { follows: "none" });
+  if (file === null) throw new GatewayError("FILE_NOT_FOUND", "A file was removed while it was being restored. Try again.");
+  await pipeline(file.createReadStream(), createWriteStream(staged, { flags: "wx" }));
+}
+
+async function removeObstacle(workspace: string, path: string): Promise<void> {
+  if (!(await removeFromWorkspace(workspace, path, "link", "none"))) await removeFromWorkspace(workspace, path, "folder", "none");
+}
+
+/** Deletes a file, and the folders that are empty then. Follows no link, behind which another file would be. */
+async function removeFile(workspace: string, path: string): Promise<void> {
+  if ((await removeFromWorkspace(workspace, path, "file", "none").catch(nullIfOutside)) === null) return;
+  let parent = posix.dirname(path);
+  while (parent !== "." && (await removeFromWorkspace(workspace, parent, "folder", "none"))) parent = posix.dirname(parent);
+}

@@ -1,0 +1,117 @@
+import { createHash, randomUUID } from "node:crypto";
+import { createWriteStream } from "node:fs";
+import { type FileHandle, mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { nullIfMissing } from "./workspace-path.ts";
+
+/** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
+const WHOLE_BYTES = 256 * 1024;
+
+/** Size and SHA-256 hash of the content of a file. */
+export interface Content {
+  size: number;
+  hash: string;
+}
+
+/** Returns the hash of the content of an open file, and closes it. */
+export async function hashOf(file: FileHandle): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of file.createReadStream()) hash.update(chunk);
+  return hash.digest("hex");
+}
+
+/** Stores the file versions of a session by the hash of their content. */
+export class VersionBlobs {
+  readonly #layout: Layout;
+  readonly #sessionId: string;
+
+  constructor(layout: Layout, sessionId: string) {
+    this.#layout = layout;
+    this.#sessionId = sessionId;
+  }
+
+  /**
+   * Stores the content of an open file, and closes it. If the file exceeds `iterationBytes` or has the known hash, only its size and hash are
+   * computed.
+   */
+  async keep(file: FileHandle, knownHash?: string): Promise<Content> {
+    try {
+      const { size } = await file.stat();
+      return size <= WHOLE_BYTES
+        ? await this.keepBytes(await file.readFile(), knownHash)
+        : await this.#copy(file, size > LIMITS.iterationBytes, knownHash);
+    } finally {
+      await file.close();
+    }
+  }
+
+  /** Stores a content, unless it has the known hash. */
+  async keepBytes(bytes: Buffer, knownHash?: string): Promise<Content> {
+    const hash = createHash("sha256").update(bytes).digest("hex");
+    if (hash !== knownHash && !(await this.#has(hash))) {
+      await this.#throughTemporary(async (temporary) => {
+        await writeFile(temporary, bytes, { flag: "wx" });
+        return hash;
+      });
+    }
+    return { size: bytes.length, hash };
+  }
+
+  async #copy(file: FileHandle, isTooLarge: boolean, knownHash: string | undefined): Promise<Content> {
+    const hash = createHash("sha256");
+    let size = 0;
+    const source = file.createReadStream({ start: 0, autoClose: false });
+    async function* measured(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+      for await (const chunk of chunks) {
+        hash.update(chunk);
+        size += chunk.length;
+        if (!isTooLarge) yield chunk;
+      }
+    }
+    let digest = "";
+    await this.#throughTemporary(async (temporary) => {
+      // Create the folder first: a retry could not read the source again.
+      await mkdir(dirname(temporary), { recursive: true });
+      await pipeline(source, measured, createWriteStream(temporary, { flags: "wx" }));
+      digest = hash.digest("hex");
+      return isTooLarge || digest === knownHash || (await this.#has(digest)) ? null : digest;
+    });
+    return { size, hash: digest };
+  }
+
+  /**
+   * Calls `write` with the path of a temporary file, and then moves the file to the path of the returned hash. Removes it if `write`
+   * returns null.
+   */
+  async #throughTemporary(write: (path: string) => Promise<string | null>): Promise<void> {
+    const temporary = join(this.#layout.session(this.#sessionId), "blobs", `${randomUUID()}.tmp`);
+    let isPlaced = false;
+    try {
+      const hash = await withFolder(temporary, () => write(temporary));
+      if (hash === null) return;
+      const blob = this.#layout.blob(this.#sessionId, hash);
+      await withFolder(blob, () => rename(temporary, blob));
+      isPlaced = true;
+    } finally {
+      if (!isPlaced) await rm(temporary, { force: true });
+    }
+  }
+
+  async #has(hash: string): Promise<boolean> {
+    return (await stat(this.#layout.blob(this.#sessionId, hash)).catch(nullIfMissing)) !== null;
+  }
+}
+
+/** Runs a function. If the folder of the path is missing, creates it and runs the function again. */
+async function withFolder<T>(path: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+    await mkdir(dirname(path), { recursive: true });
+    return work();
+  }
+}

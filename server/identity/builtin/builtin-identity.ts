@@ -1,0 +1,147 @@
+import type { BuiltinIdentityConfig } from "../../core/config/builtin-identity.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Claims } from "../../core/request/membership.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import { audienceFile } from "../people/auth/audience-file.ts";
+import { AudienceGuard } from "../people/auth/audience-guard.ts";
+import type { TokenVerifier } from "../people/auth/authenticator.ts";
+import { IssuerKeys } from "../people/auth/issuer-keys.ts";
+import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
+import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
+import { identityFolder } from "./identity-folder.ts";
+import { type Answers, OwnIdentity } from "./own-identity.ts";
+
+export interface BuiltinIdentityOptions {
+  readonly config: BuiltinIdentityConfig;
+  /** Folder of the files that all gateways share. */
+  readonly filesDir: string;
+  /** Database of the cluster; null if the gateway is alone. */
+  readonly databaseUrl: string | null;
+  readonly gateways: Gateways;
+  readonly log: Logger;
+  /** Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** Dependencies that exist only after the verifier. */
+export interface IdentityStart {
+  readonly answers: Omit<Answers, "announce" | "count">;
+  readonly onEnded: (sessionId: string) => void;
+}
+
+/** Address and key of the identity process. */
+export interface IdentityAddress {
+  readonly url: string;
+  readonly proxyKey: string;
+}
+
+/** Suggested delay before a request is retried while the process starts, in ms. */
+const RETRY_MS = 2000;
+/** Average minimum time between searches for unknown keys, in ms. They cost little, as the process is on the same machine. */
+const SEARCH_PAUSE_MS = 500;
+/** News of sessions that have ended. */
+const ENDED = "identity/ended";
+
+/** The gateway as the issuer of its own tokens. Verifies them, and knows where the identity process is. */
+export class BuiltinIdentity implements TokenVerifier {
+  readonly #options: BuiltinIdentityOptions;
+  readonly #verifier: JwtVerifier;
+  #process: OwnIdentity | null = null;
+
+  private constructor(options: BuiltinIdentityOptions, audience: AudienceGuard) {
+    const { config, now } = options;
+    const issuer = `${config.publicUrl}${AUTH_PATH}`;
+    const process = () => this.#process;
+    const keys = new IssuerKeys({
+      issuer,
+      // The port may change with a restart.
+      get jwksUrl() {
+        return `${process()?.url}${AUTH_PATH}${KEYS_PATH}`;
+      },
+      onProblem: () => undefined,
+      searchPauseMs: SEARCH_PAUSE_MS,
+      clock: () => performance.now(),
+    });
+    this.#options = options;
+    this.#verifier = new JwtVerifier({
+      issuer,
+      keys,
+      audience,
+      claimNames: { tenant: "tenant_id", email: "email" },
+      tenant: null,
+      hasSignIn: true,
+      gateways: options.gateways,
+      now,
+    });
+  }
+
+  static async open(options: BuiltinIdentityOptions): Promise<BuiltinIdentity> {
+    const { config, filesDir, log } = options;
+    const issuer = `${config.publicUrl}${AUTH_PATH}`;
+    const file = audienceFile(filesDir);
+    const clock = () => performance.now();
+    return new BuiltinIdentity(options, await AudienceGuard.open({ configured: [AUDIENCE], issuer, file, log, clock }));
+  }
+
+  get publicUrl(): string {
+    return this.#options.config.publicUrl;
+  }
+
+  /** See `OwnIdentity.hasStarted`. */
+  get hasStarted(): boolean {
+    return this.#process?.hasStarted ?? false;
+  }
+
+  /** Starts the process. */
+  start({ answers, onEnded }: IdentityStart): void {
+    const { config, filesDir, databaseUrl, gateways, log } = this.#options;
+    // Subscribe first: the process then reads the sessions that have ended before.
+    gateways.subscribe<readonly string[]>(ENDED, (sessionIds) => {
+      for (const sessionId of sessionIds) onEnded(sessionId);
+    });
+    const announce: Answers["announce"] = ({ sessionIds }) => gateways.publish(ENDED, sessionIds).then(() => true);
+    const count: Answers["count"] = (counting) => gateways.count(counting);
+    const folder = identityFolder(filesDir);
+    this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce, count }, onEnded, log });
+  }
+
+  /** Reports that sign-in providers of companies have changed. */
+  companiesChanged(): void {
+    this.#process?.companiesChanged();
+  }
+
+  /** See `OwnIdentity.erase`. @throws GatewayError SHUTTING_DOWN while the process is not ready */
+  async erase(tenantId: string, userIds: readonly string[]): Promise<void> {
+    this.address();
+    await this.#process?.erase(tenantId, userIds);
+  }
+
+  /** @throws GatewayError SHUTTING_DOWN while the process is not ready */
+  address(): IdentityAddress {
+    const { url = null, proxyKey = "" } = this.#process ?? {};
+    if (url === null) {
+      throw new GatewayError("SHUTTING_DOWN", "People's accounts are not available yet. Retry later.", { retryAfterMs: RETRY_MS });
+    }
+    return { url, proxyKey };
+  }
+
+  async verify(token: string, address: string): Promise<Claims> {
+    // Until then, the gateway does not know which sessions have ended.
+    this.address();
+    return this.#verifier.verify(token, address);
+  }
+
+  /** @throws GatewayError UPSTREAM_TIMEOUT, SHUTTING_DOWN while the process is not ready */
+  async check(): Promise<void> {
+    const failure = this.#process?.failure ?? null;
+    if (failure !== null)
+      throw new GatewayError("UPSTREAM_TIMEOUT", "The identity service cannot start. The reason is in the gateway's log.");
+    this.address();
+  }
+
+  async close(): Promise<void> {
+    this.#verifier.close();
+    await this.#process?.close();
+  }
+}

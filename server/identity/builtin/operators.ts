@@ -1,0 +1,101 @@
+import { joinLink } from "../../core/platform/join-link.ts";
+import type { MembershipIndex } from "../../core/platform/membership-index.ts";
+import type { NewOperator, OperatorInvitations, Person } from "../../core/platform/operator-invitations.ts";
+import { BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Queue } from "../../core/util/serial-queue.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { MemberDirectory } from "../people/members/member-directory.ts";
+
+export interface OperatorsOptions {
+  readonly invitations: OperatorInvitations;
+  readonly storage: Pick<Storage, "transact">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isActive" | "storedTenants">;
+  readonly members: Pick<MemberDirectory, "read">;
+  readonly index: Pick<MembershipIndex, "isEmpty">;
+  /** Runs changes of the members and roles of a tenant one after the other. */
+  readonly changes: Queue;
+  /** Called after somebody has become owner. */
+  readonly onOwner: (tenantId: string, userId: string) => Promise<void>;
+  readonly now: () => number;
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Tenant of a new gateway. */
+export const FIRST_TENANT = "main";
+
+/** Makes people operators, and owners of the tenant that their invitation is for. */
+export class Operators {
+  readonly #options: OperatorsOptions;
+
+  constructor(options: OperatorsOptions) {
+    this.#options = options;
+  }
+
+  /** Whether the token of an invitation is valid. */
+  isOpen(token: string): Promise<boolean> {
+    return this.#options.invitations.isOpen(token);
+  }
+
+  /** Accepts an invitation. Returns its tenant, also if the person repeats the request; null if it is not valid. */
+  async accept(token: string, person: Person): Promise<string | null> {
+    const accepted = await this.#options.invitations.accept(token, person);
+    if (accepted === null) return null;
+    // Somebody who repeats the request may have lost the role meanwhile.
+    if (accepted.email !== null) await this.#makeOwner(accepted);
+    return accepted.tenantId;
+  }
+
+  /**
+   * Returns a link by which the first person becomes operator and owner; null if any tenant has members.
+   *
+   * @param keepsEarlier whether earlier links work until one is used, as each gateway of a cluster prints its own
+   */
+  async firstLink(publicUrl: string, keepsEarlier = false): Promise<string | null> {
+    const { invitations, index } = this.#options;
+    if (!(await index.isEmpty())) return null;
+    return joinLink(publicUrl, (await invitations.create(FIRST_TENANT, BY_GATEWAY, keepsEarlier)).token);
+  }
+
+  /** Whether there is an operator. */
+  exist(): Promise<boolean> {
+    return this.#options.invitations.haveOperators();
+  }
+
+  /** Completes what a crash has interrupted. Logs failures. */
+  async complete(): Promise<void> {
+    const { invitations, warn } = this.#options;
+    for (const accepted of await invitations.accepted()) {
+      await this.#makeOwner(accepted).catch((error: unknown) => {
+        warn(accepted.tenantId, "", "making an operator owner of a tenant failed", error);
+      });
+    }
+  }
+
+  async #makeOwner(operator: NewOperator): Promise<void> {
+    const { invitations, storage, sessions, members, changes, onOwner, now } = this.#options;
+    const { tenantId, userId, email } = operator;
+    // If all tenants are suspended or archived, only a new operator can resume them.
+    if (sessions.isActive(tenantId) || !(await sessions.storedTenants()).includes(tenantId)) await sessions.openTenant(tenantId);
+    await changes.run(tenantId, async () => {
+      const row = await members.read(tenantId, userId);
+      const before = row === undefined || row.removed === 1 ? null : { role: row.role };
+      if (before?.role === "owner") return;
+      const time = now();
+      const statement = {
+        sql: `INSERT INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, 'owner', ?, ?)
+              ON CONFLICT (user_id) DO UPDATE SET role = excluded.role, updated_at = excluded.updated_at, removed = 0`,
+        params: [userId, email, time, time],
+      };
+      const type = before === null ? "member.added" : "member.role_changed";
+      const change = { data: { role: "owner" }, before, after: { role: "owner" } };
+      const origin = { actor: `operator:${userId}`, address: null, correlationId: null };
+      await storage.transact({ kind: "registry", tenantId }, [
+        statement,
+        journalEntry(origin, { type, subject: `members/${userId}`, ...change }, time),
+      ]);
+      await onOwner(tenantId, userId);
+    });
+    await invitations.finish(operator);
+  }
+}

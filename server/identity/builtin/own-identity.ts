@@ -1,0 +1,144 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import type { Logger } from "../../core/observability/logger.ts";
+import { KeptProcess } from "../../core/util/kept-process.ts";
+import type { Ask, FromIdentity, IdentitySettings, Questions, ToIdentity } from "../provider/protocol.ts";
+import { logIdentityLine } from "./identity-log.ts";
+
+/** Answers the questions of the identity process. */
+export type Answers = { readonly [Kind in keyof Questions]: (question: Questions[Kind]["question"]) => Promise<Questions[Kind]["answer"]> };
+
+export interface OwnIdentityOptions
+  extends Pick<IdentitySettings, "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks"> {
+  readonly answers: Answers;
+  /** Called with each session that has ended. */
+  readonly onEnded: (sessionId: string) => void;
+  readonly log: Logger;
+}
+
+const PROGRAM = fileURLToPath(new URL("../provider/main.ts", import.meta.url));
+const FLAGS = ["--max-old-space-size=128", "--max-semi-space-size=2"];
+
+/**
+ * The gateway's own identity provider: a child process on a loopback port. It is restarted if it exits, and ends with the gateway,
+ * even if that is killed, because its IPC channel closes.
+ */
+export class OwnIdentity {
+  /** Proves to the process that a request comes from the gateway. */
+  readonly proxyKey = randomBytes(32).toString("base64url");
+  readonly #options: OwnIdentityOptions;
+  readonly #process: KeptProcess;
+  #url: string | null = null;
+  #failure: string | null = null;
+  #hasStarted = false;
+  /** Called with the outcome of `erase`. */
+  #onErased: (failure: string | null) => void = () => undefined;
+
+  /** Starts the process. */
+  constructor(options: OwnIdentityOptions) {
+    this.#options = options;
+    this.#process = new KeptProcess({
+      start: () => this.#start(),
+      onExit: (how) => {
+        this.#url = null;
+        this.#onErased("The identity process exited.");
+        options.log.warn({ how }, "identity process exited, restarting it");
+      },
+    });
+  }
+
+  /** URL of the process; null while it is not ready. */
+  get url(): string | null {
+    return this.#url;
+  }
+
+  /** Whether the process has been ready at any time. */
+  get hasStarted(): boolean {
+    return this.#hasStarted;
+  }
+
+  /** Reason why the process cannot start; null if it can. */
+  get failure(): string | null {
+    return this.#failure;
+  }
+
+  /** Process id; undefined while no process is running. */
+  get pid(): number | undefined {
+    return this.#process.child?.pid;
+  }
+
+  /** Lets the process read the sign-in providers of companies again. */
+  companiesChanged(): void {
+    const { child } = this.#process;
+    if (child) sendTo(child, { type: "companies-changed" });
+  }
+
+  /** Removes accounts, and what is stored about providers that are gone. The process must be ready. Calls must not overlap. */
+  erase(tenantId: string, userIds: readonly string[]): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#onErased = (failure) => (failure === null ? resolve() : reject(new Error(failure)));
+      const { child } = this.#process;
+      if (child === null) this.#onErased("The identity process is not running.");
+      else sendTo(child, { type: "erase", tenantId, userIds });
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#url = null;
+    this.#onErased("The identity process was closed.");
+    await this.#process.close();
+  }
+
+  #start(): ChildProcess {
+    const { publicUrl, folder, databaseUrl, smtpUrl, mailFrom, isOpen, providerNetworks, log } = this.#options;
+    const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
+    const child = spawn(process.execPath, [...FLAGS, PROGRAM], {
+      env: { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE, NODE_ENV: "production" },
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      // A process group of its own: Ctrl-C in a terminal must only reach the gateway, which then shuts this process down.
+      detached: true,
+    });
+    const send = (message: ToIdentity) => sendTo(child, message);
+    child.on("message", (message: FromIdentity) => this.#receive(message, send));
+    createInterface({ input: child.stderr as NonNullable<typeof child.stderr> }).on("line", (line) => logIdentityLine(log, line));
+    send({ type: "start", publicUrl, folder, databaseUrl, smtpUrl, mailFrom, isOpen, providerNetworks, proxyKey: this.proxyKey });
+    return child;
+  }
+
+  #receive(message: FromIdentity, send: (message: ToIdentity) => void): void {
+    const { log, onEnded } = this.#options;
+    if (message.type === "ready") {
+      for (const sessionId of message.ended) onEnded(sessionId);
+      this.#url = `http://127.0.0.1:${message.port}`;
+      this.#failure = null;
+      this.#hasStarted = true;
+    } else if (message.type === "ended") {
+      for (const sessionId of message.sessionIds) onEnded(sessionId);
+    } else if (message.type === "erased") {
+      this.#onErased(message.failure);
+    } else if (message.type === "failed") {
+      if (this.#failure !== message.reason) log.error({ reason: message.reason }, "identity process cannot start");
+      this.#failure = message.reason;
+    } else {
+      this.#answer(message).then(
+        (answer) => send({ type: "answer", id: message.id, answer }),
+        (error: unknown) => {
+          log.error({ error, question: message.type }, "failed to answer the identity process");
+          send({ type: "no-answer", id: message.id });
+        },
+      );
+    }
+  }
+
+  #answer(ask: Ask): Promise<unknown> {
+    const answer = this.#options.answers[ask.type] as (question: Ask) => Promise<unknown>;
+    return answer(ask);
+  }
+}
+
+function sendTo(child: ChildProcess, message: ToIdentity): void {
+  // An error means that the process has exited.
+  if (child.connected) child.send(message, () => undefined);
+}

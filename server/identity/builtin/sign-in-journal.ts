@@ -1,0 +1,43 @@
+import { BY_GATEWAY, type EntryDraft, eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { SignInEvent } from "../provider/protocol.ts";
+import type { Memberships } from "./memberships.ts";
+
+export interface SignInJournalOptions {
+  readonly storage: Pick<Storage, "transact">;
+  readonly memberships: Pick<Memberships, "of">;
+}
+
+/** Records sign-ins, and changes of accounts, in the journals of all tenants of a person. */
+export class SignInJournal {
+  readonly #options: SignInJournalOptions;
+
+  constructor(options: SignInJournalOptions) {
+    this.#options = options;
+  }
+
+  async record(event: SignInEvent): Promise<void> {
+    const { storage, memberships } = this.#options;
+    const entry = eventEntry(originOf(event), draftOf(event), event.time);
+    for (const { tenantId } of await memberships.of(event.userId)) await storage.transact({ kind: "registry", tenantId }, [entry]);
+  }
+}
+
+/** Nobody knows who has failed to sign in, so that is not the member. */
+function originOf({ kind, userId, address }: SignInEvent): Origin {
+  const actor = kind === "failed" || kind === "expired" ? BY_GATEWAY.actor : `user:${userId}`;
+  return { ...BY_GATEWAY, actor, address };
+}
+
+function draftOf({ kind, userId, sessionId, secondFactor }: SignInEvent): EntryDraft {
+  const subject = `members/${userId}`;
+  const signInId = sessionId ?? "";
+  if (kind === "failed") return { type: "member.sign_in_failed", subject, data: { secondFactor }, before: null, after: null };
+  if (kind === "signed_in") {
+    return { type: "member.signed_in", subject, data: { signInId, secondFactor }, before: null, after: { signInId } };
+  }
+  if (kind === "signed_out" || kind === "expired") {
+    return { type: "member.signed_out", subject, data: { signInId }, before: { signInId }, after: null };
+  }
+  return { type: `member.${kind}`, subject, data: {}, before: {}, after: {} };
+}

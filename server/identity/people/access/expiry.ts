@@ -1,0 +1,44 @@
+import { SUSPENSION_MS } from "../../../core/util/response-timeout.ts";
+
+/** Grace period after a standstill of the gateway, in ms: a new token may have arrived but not been read yet. */
+const READING_MS = 2000;
+/** Maximum delay of a timer, in ms. */
+const LONGEST_TIMER = 2 ** 31 - 1;
+
+/** Timer for a point in time. Supports delays that exceed the maximum of `setTimeout`. */
+export class Expiry {
+  readonly #now: () => number;
+  #timer: NodeJS.Timeout | undefined;
+  #time: number | null = null;
+
+  /** @param now returns Unix milliseconds */
+  constructor(now: () => number) {
+    this.#now = now;
+  }
+
+  /** Scheduled time in Unix milliseconds; null if nothing is scheduled. */
+  get time(): number | null {
+    return this.#time;
+  }
+
+  /** Schedules a function in place of the previous one. @param time Unix milliseconds; null cancels it */
+  at(time: number | null, run: () => void): void {
+    this.stop();
+    this.#time = time;
+    if (time === null) return;
+    const remaining = Math.max(time - this.#now(), 0);
+    const delay = Math.min(remaining, LONGEST_TIMER);
+    const due = this.#now() + delay;
+    this.#timer = setTimeout(() => {
+      if (remaining > LONGEST_TIMER) this.at(time, run);
+      else if (this.#now() - due > SUSPENSION_MS) this.#timer = setTimeout(run, READING_MS);
+      else run();
+    }, delay);
+  }
+
+  /** Cancels the timer. */
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#time = null;
+  }
+}

@@ -1,0 +1,174 @@
+import type { Permission } from "../../../../generated/gateway/types.ts";
+import { type EntryDraft, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+
+/** Row of an API key in the registry of its tenant. */
+interface Row {
+  number: number;
+  id: string;
+  name: string;
+  /** JSON list. */
+  permissions: string;
+  /** JSON list; empty if the key can be used from everywhere. */
+  allowed_addresses: string;
+  hash: string;
+  /** Hash of the secret before the last rotation. */
+  previous_hash: string | null;
+  previous_expires_at: number | null;
+  expires_at: number | null;
+  last_used_at: number | null;
+  created_by: string;
+  created_at: number;
+  version: number;
+}
+
+/** A stored API key. Times are in Unix milliseconds. */
+export interface StoredKey {
+  /** Position in the order of creation. */
+  readonly number: number;
+  readonly id: string;
+  readonly name: string;
+  readonly permissions: readonly Permission[];
+  readonly allowedAddresses: readonly string[];
+  readonly hash: string;
+  readonly previousHash: string | null;
+  readonly previousExpiresAt: number | null;
+  readonly expiresAt: number | null;
+  readonly lastUsedAt: number | null;
+  readonly createdBy: string;
+  readonly createdAt: number;
+  readonly version: number;
+}
+
+/** Fields of a key that its owner chooses. */
+export type KeySettings = Pick<StoredKey, "name" | "permissions" | "allowedAddresses" | "expiresAt">;
+
+/** Reads and writes the API keys of a tenant. */
+export class ApiKeyStore {
+  readonly #storage: Storage;
+
+  constructor(storage: Storage) {
+    this.#storage = storage;
+  }
+
+  async read(tenantId: string, id: string): Promise<StoredKey | null> {
+    const [key] = await this.#query(tenantId, "SELECT * FROM api_keys WHERE id = ?", [id]);
+    return key ?? null;
+  }
+
+  /**
+   * Lists keys, newest first.
+   *
+   * @param userId null for the keys of all members
+   * @param before `number` of the last key of the previous page
+   */
+  list(tenantId: string, userId: string | null, before: number, limit: number): Promise<StoredKey[]> {
+    const sql = "SELECT * FROM api_keys WHERE number < ? AND (? IS NULL OR created_by = ?) ORDER BY number DESC LIMIT ?";
+    return this.#query(tenantId, sql, [before, userId, userId, limit]);
+  }
+
+  /**
+   * Stores a new key.
+   *
+   * @param most maximum number of keys of its owner
+   * @throws StorageError `condition` if the owner has that many, or was removed from the tenant
+   */
+  async insert(tenantId: string, key: Omit<StoredKey, "number">, most: number, origin: Origin): Promise<void> {
+    const statement = {
+      sql: `INSERT INTO api_keys (id, name, permissions, allowed_addresses, hash, expires_at, created_by, created_at, version)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ? FROM members
+            WHERE user_id = ? AND removed = 0 AND (SELECT count(*) FROM api_keys WHERE created_by = user_id) < ?`,
+      params: [key.id, ...valuesOf(key), key.hash, key.expiresAt, key.createdBy, key.createdAt, key.version, key.createdBy, most],
+    };
+    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
+  }
+
+  /** @throws StorageError `condition` if the key has changed since it was read */
+  async update(tenantId: string, key: StoredKey, settings: KeySettings, origin: Origin): Promise<void> {
+    const statement = {
+      sql: `UPDATE api_keys SET name = ?, permissions = ?, allowed_addresses = ?, expires_at = ?, version = version + 1
+            WHERE id = ? AND version = ?`,
+      params: [...valuesOf(settings), settings.expiresAt, key.id, key.version],
+    };
+    const change = { before: auditedState(key), after: auditedState(settings) };
+    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.changed"), ...change });
+  }
+
+  /**
+   * Replaces the hash of a key. The current one becomes the previous one.
+   *
+   * @throws StorageError `condition` if the key has changed since it was read
+   */
+  async rotate(tenantId: string, key: StoredKey, hash: string, previousExpiresAt: number | null, origin: Origin): Promise<void> {
+    const statement = {
+      sql: `UPDATE api_keys SET hash = ?, previous_hash = ?, previous_expires_at = ?, version = version + 1 WHERE id = ? AND version = ?`,
+      params: [hash, previousExpiresAt === null ? null : key.hash, previousExpiresAt, key.id, key.version],
+    };
+    const state = auditedState(key);
+    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.rotated"), before: state, after: state });
+  }
+
+  /** @throws StorageError `condition` if the key has changed since it was read */
+  async delete(tenantId: string, key: StoredKey, origin: Origin): Promise<void> {
+    const statement = { sql: "DELETE FROM api_keys WHERE id = ? AND version = ?", params: [key.id, key.version] };
+    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null });
+  }
+
+  /** Returns the statements that delete the keys of a member. */
+  async deletionsOf(tenantId: string, userId: string, origin: Origin): Promise<Statement[]> {
+    const keys = await this.#query(tenantId, "SELECT * FROM api_keys WHERE created_by = ? ORDER BY number", [userId]);
+    return keys.flatMap((key) => [
+      { sql: "DELETE FROM api_keys WHERE id = ?", params: [key.id] },
+      journalEntry(origin, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null }),
+    ]);
+  }
+
+  /** Records the use of a key. */
+  async used(tenantId: string, id: string, at: number): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, [
+      { sql: "UPDATE api_keys SET last_used_at = ? WHERE id = ?", params: [at, id] },
+    ]);
+  }
+
+  async #change(tenantId: string, statement: Statement, origin: Origin, entry: EntryDraft): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, [{ ...statement, expectChanges: 1 }, journalEntry(origin, entry)]);
+  }
+
+  async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredKey[]> {
+    const rows = await this.#storage.query<Row & Record<string, SqlValue>>({ kind: "registry", tenantId }, sql, params);
+    return rows.map(toKey);
+  }
+}
+
+function toKey(row: Row): StoredKey {
+  const { number, id, name, hash, version } = row;
+  return {
+    number,
+    id,
+    name,
+    permissions: JSON.parse(row.permissions) as Permission[],
+    allowedAddresses: JSON.parse(row.allowed_addresses) as string[],
+    hash,
+    previousHash: row.previous_hash,
+    previousExpiresAt: row.previous_expires_at,
+    expiresAt: row.expires_at,
+    lastUsedAt: row.last_used_at,
+    createdBy: row.created_by,
+    createdAt: row.created_at,
+    version,
+  };
+}
+
+function valuesOf({ name, permissions, allowedAddresses }: KeySettings): string[] {
+  return [name, JSON.stringify(permissions), JSON.stringify(allowedAddresses)];
+}
+
+function entryOf<Type extends "api_key.created" | "api_key.changed" | "api_key.rotated" | "api_key.deleted">(id: string, type: Type) {
+  return { type, subject: `api-keys/${id}`, data: {} } as const;
+}
+
+/** Returns what the audit shows of a key: neither its hash nor its name, which a person wrote. */
+function auditedState({ permissions, allowedAddresses, expiresAt }: Omit<KeySettings, "name">) {
+  return { permissions, allowedAddresses, expiresAt: expiresAt === null ? null : new Date(expiresAt).toISOString() };
+}

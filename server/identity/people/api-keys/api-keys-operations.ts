@@ -1,0 +1,179 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type * as rest from "../../../../generated/gateway/operations.ts";
+import type { ApiKey } from "../../../../generated/gateway/types.ts";
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { isAddressRange } from "../../../core/config/address-ranges.ts";
+import { requirePermission } from "../../../core/request/authorize.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
+import { checkIfMatch, etagOf } from "../../../core/request/etag.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { paginate } from "../../../core/request/paging.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { ACCESS_ENDS, type OpenAccess } from "../access/open-access.ts";
+import type { ApiKeyDirectory } from "./api-key-directory.ts";
+import type { ApiKeyStore, KeySettings, StoredKey } from "./api-key-store.ts";
+import type { KeyFiles } from "./key-files.ts";
+import { newKeyId, newKeyText } from "./key-text.ts";
+
+export interface ApiKeysOptions {
+  store: ApiKeyStore;
+  files: KeyFiles;
+  directory: ApiKeyDirectory;
+  access: OpenAccess;
+  /** Runs changes of the members and roles of a tenant one after the other, so that no key is added while its owner is removed. */
+  changes: Queue;
+  /** Returns the time in Unix milliseconds. */
+  now: () => number;
+}
+
+const MINUTE_MS = 60_000;
+
+/** REST endpoints of API keys. */
+export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
+  readonly #options: ApiKeysOptions;
+
+  constructor(options: ApiKeysOptions) {
+    this.#options = options;
+  }
+
+  async list({ limit, cursor }: rest.ApiKeysListInput, { membership }: Call) {
+    const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
+    const owner = membership.may("member:write") ? null : membership.userId;
+    const keys = await this.#options.store.list(membership.tenantId, owner, before, limit + 1);
+    const { items, nextCursor } = paginate(keys, limit, ({ number }) => encodeCursor([number]));
+    return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
+  }
+
+  async create({ body }: rest.ApiKeysCreateInput, call: Call) {
+    const { store, files, changes, now } = this.#options;
+    const { tenantId, userId } = call.membership;
+    const { name, permissions, allowedAddresses = [], expiresAt } = body;
+    const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt: timeOf(expiresAt) }, body, call);
+    const id = newKeyId();
+    const key = newKeyText(id);
+    const fresh = { previousHash: null, previousExpiresAt: null, lastUsedAt: null, createdBy: userId, createdAt: now(), version: 1 };
+    const stored = { id, ...settings, ...fresh, hash: await files.hash(key) };
+    await files.add(id, tenantId);
+    try {
+      await changes.run(tenantId, () => store.insert(tenantId, stored, LIMITS.apiKeys, call.origin));
+    } catch (error) {
+      await files.remove(id);
+      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      throw new GatewayError("CONFLICT", `You have ${LIMITS.apiKeys} API keys already. Delete one first.`);
+    }
+    const headers = { location: `/api/v1/api-keys/${id}`, etag: etagOf(1) };
+    return { status: 201, headers, body: { ...toView(stored), key } } as const;
+  }
+
+  async read({ apiKeyId }: rest.ApiKeysReadInput, call: Call) {
+    return versioned(await this.#find(apiKeyId, call));
+  }
+
+  async update({ apiKeyId, ifMatch, body }: rest.ApiKeysUpdateInput, call: Call) {
+    const key = await this.#findOwn(apiKeyId, call);
+    checkIfMatch(ifMatch, etagOf(key.version), "The API key");
+    const { name = key.name, permissions = key.permissions, allowedAddresses = key.allowedAddresses } = body;
+    const expiresAt = body.expiresAt === undefined ? key.expiresAt : timeOf(body.expiresAt);
+    const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt }, body, call);
+    await changing(() => this.#options.store.update(call.membership.tenantId, key, settings, call.origin));
+    this.#closeEarlier(key);
+    return versioned({ ...key, ...settings, version: key.version + 1 });
+  }
+
+  async delete({ apiKeyId, ifMatch }: rest.ApiKeysDeleteInput, call: Call) {
+    const { store, files, directory, access } = this.#options;
+    const key = await this.#find(apiKeyId, call);
+    checkIfMatch(ifMatch, etagOf(key.version), "The API key");
+    await changing(() => store.delete(call.membership.tenantId, key, call.origin));
+    directory.forget(key.id);
+    access.end((held) => held.key?.id === key.id, ACCESS_ENDS.keyRevoked);
+    await files.remove(key.id);
+    return { status: 204 } as const;
+  }
+
+  async rotate({ apiKeyId, body }: rest.ApiKeysRotateInput, call: Call) {
+    const { store, files, now } = this.#options;
+    const key = await this.#findOwn(apiKeyId, call);
+    const text = newKeyText(key.id);
+    const previousExpiresAt = body.overlapMinutes === 0 ? null : now() + body.overlapMinutes * MINUTE_MS;
+    await changing(async () => store.rotate(call.membership.tenantId, key, await files.hash(text), previousExpiresAt, call.origin));
+    this.#closeEarlier(key);
+    return { status: 200, body: { ...toView({ ...key, previousExpiresAt }), key: text } } as const;
+  }
+
+  /** Closes the connections of a key that was changed. Their clients reconnect under the new rules. */
+  #closeEarlier({ id, version }: StoredKey): void {
+    const { directory, access } = this.#options;
+    directory.forget(id);
+    access.end(({ key }) => key?.id === id && key.version <= version, ACCESS_ENDS.changed);
+  }
+
+  /** Finds a key that the caller may see. */
+  async #find(id: string, { membership }: Call): Promise<StoredKey> {
+    const key = await this.#options.store.read(membership.tenantId, id);
+    if (key === null || (key.createdBy !== membership.userId && !membership.may("member:write")))
+      throw new GatewayError("NOT_FOUND", "The API key does not exist.");
+    return key;
+  }
+
+  /** Finds a key of the caller. Nobody else may change a key, because it acts for its owner. */
+  async #findOwn(id: string, call: Call): Promise<StoredKey> {
+    const key = await this.#find(id, call);
+    if (key.createdBy !== call.membership.userId)
+      throw new GatewayError("FORBIDDEN", "The API key belongs to another user. You can only delete it.");
+    return key;
+  }
+
+  /**
+   * Checks the settings that a request contains.
+   *
+   * @throws GatewayError INVALID_MESSAGE, FORBIDDEN
+   */
+  #checked(settings: KeySettings, given: Partial<Record<keyof KeySettings, unknown>>, { membership }: Call): KeySettings {
+    const { permissions, allowedAddresses, expiresAt } = settings;
+    if (given.permissions !== undefined) for (const permission of permissions) requirePermission(membership, permission);
+    const wrong = allowedAddresses.findIndex((range) => !isAddressRange(range));
+    if (wrong !== -1) throw invalidField(`/allowedAddresses/${wrong}`, "must be an IP address or a range in CIDR notation");
+    if (given.expiresAt !== undefined && expiresAt !== null && !(expiresAt > this.#options.now()))
+      throw invalidField("/expiresAt", "must be in the future");
+    return { ...settings, permissions: [...new Set(permissions)] };
+  }
+}
+
+/** Converts a failed condition of a change: another request has changed the key. */
+async function changing(change: () => Promise<void>): Promise<void> {
+  try {
+    await change();
+  } catch (error) {
+    if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+    throw new GatewayError("VERSION_CONFLICT", "The API key changed in the meantime. Read again and retry.");
+  }
+}
+
+function versioned(key: StoredKey) {
+  return { status: 200, headers: { etag: etagOf(key.version) }, body: toView(key) } as const;
+}
+
+function toView(key: Omit<StoredKey, "number">): ApiKey {
+  const { id, name, permissions, allowedAddresses, createdBy, createdAt } = key;
+  return {
+    id,
+    name,
+    permissions: [...permissions],
+    ...(allowedAddresses.length === 0 ? {} : { allowedAddresses: [...allowedAddresses] }),
+    ...(key.expiresAt === null ? {} : { expiresAt: instant(key.expiresAt) }),
+    ...(key.previousExpiresAt === null ? {} : { previousExpiresAt: instant(key.previousExpiresAt) }),
+    ...(key.lastUsedAt === null ? {} : { lastUsedAt: instant(key.lastUsedAt) }),
+    createdBy,
+    createdAt: instant(createdAt),
+  };
+}
+
+function instant(time: number): string {
+  return new Date(time).toISOString();
+}
+
+function timeOf(text: string | null | undefined): number | null {
+  return text == null ? null : Date.parse(text);
+}

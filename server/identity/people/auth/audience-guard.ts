@@ -1,0 +1,156 @@
+import type { AuthenticationConfig } from "../../../core/config/authentication.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { type RememberedAudiences, readAudiences, writeAudiences } from "./audience-file.ts";
+import { authFailed } from "./token-claims.ts";
+
+export interface AudienceGuardOptions {
+  /** Accepted audiences; `*` accepts any; null accepts those of the first accepted token. */
+  configured: AuthenticationConfig["authAudience"];
+  issuer: string;
+  /** Path of the file that stores the learned audiences. */
+  file: string;
+  /** Gateways that share the file; `ALONE` by default. */
+  gateways?: Gateways | undefined;
+  log: Logger;
+  /** Returns monotonic time in ms. */
+  clock: () => number;
+}
+
+const VARIABLE = "AUTH_AUDIENCE";
+/** Minimum time between attempts to write the file, and between log lines about rejected tokens, in ms. */
+const PAUSE_MS = 30_000;
+/**
+ * Audiences that providers add to the tokens of every application: the default clients of a Keycloak realm, and Auth0's userinfo
+ * endpoint.
+ */
+const COMMON = /^(?:account|broker|realm-management)$|^https?:\/\/.+\/userinfo$/;
+
+/**
+ * Rejects tokens that were issued for other applications. If no audience is configured, stores the audience of the first accepted
+ * token and requires it from then on.
+ */
+export class AudienceGuard {
+  readonly #options: AudienceGuardOptions;
+  readonly #queue: Queue;
+  #remembered: RememberedAudiences;
+  /** Accepted audiences; null until the first token is accepted. */
+  #expected: readonly string[] | "*" | null;
+  /** The admission that determines the audience. */
+  #learning: Promise<void> | undefined;
+  #isSaved = true;
+  #saveAgainAt = 0;
+  #warnAgainAt = 0;
+
+  private constructor(options: AudienceGuardOptions, remembered: RememberedAudiences) {
+    this.#options = options;
+    this.#queue = (options.gateways ?? ALONE).queue("audiences");
+    this.#remembered = remembered;
+    this.#expected = options.configured ?? remembered[keyOf(options.issuer)] ?? null;
+  }
+
+  /** Reads the stored audiences and logs the accepted ones. The next admission replaces a damaged file. */
+  static async open(options: AudienceGuardOptions): Promise<AudienceGuard> {
+    const { configured, file, log } = options;
+    if (configured !== null) return new AudienceGuard(options, {});
+    const guard = new AudienceGuard(options, await readOrNone(file, log));
+    if (guard.#expected === null) log.warn({ variable: VARIABLE }, `${VARIABLE} is not set: the first accepted token decides`);
+    else guard.#announce();
+    return guard;
+  }
+
+  /** @throws GatewayError AUTH_FAILED when a token is for someone else */
+  check(audiences: readonly string[]): void {
+    const expected = this.#expected;
+    if (expected === null || expected === "*") return;
+    // Tokens without an audience are compared like one with its own audience.
+    if (expected.length === 0 ? audiences.length === 0 : audiences.some((one) => expected.includes(one))) return;
+    this.#warn(audiences);
+    throw authFailed("The token's aud does not match the expected audience.");
+  }
+
+  /**
+   * Admits the bearer of a token if the audience is accepted. Until an audience is stored, admissions run one at a time.
+   *
+   * @param enter admits the bearer
+   * @throws GatewayError AUTH_FAILED, and the errors of `enter`
+   */
+  async admit<T>(audiences: readonly string[], enter: () => Promise<T>): Promise<T> {
+    while (this.#learning !== undefined) await this.#learning;
+    if (this.#expected !== null) {
+      this.check(audiences);
+      if (!this.#isSaved) await this.#save();
+      return enter();
+    }
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#learning = promise;
+    try {
+      return await this.#queue.run("", () => this.#learn(audiences, enter));
+    } finally {
+      this.#learning = undefined;
+      resolve();
+    }
+  }
+
+  /** Admits the first bearer, unless another gateway has stored another audience meanwhile. */
+  async #learn<T>(audiences: readonly string[], enter: () => Promise<T>): Promise<T> {
+    const { file, issuer, log, gateways } = this.#options;
+    if (gateways?.isCluster) {
+      this.#remembered = await readOrNone(file, log);
+      this.#expected = this.#remembered[keyOf(issuer)] ?? null;
+    }
+    this.check(audiences);
+    const entered = await enter();
+    if (this.#expected === null) await this.#remember(audiences);
+    return entered;
+  }
+
+  async #remember(audiences: readonly string[]): Promise<void> {
+    const own = audiences.filter((one) => !COMMON.test(one));
+    const expected = own.length > 0 ? own : audiences;
+    this.#expected = expected;
+    this.#remembered = { ...this.#remembered, [keyOf(this.#options.issuer)]: expected };
+    this.#isSaved = false;
+    this.#announce();
+    await this.#save();
+  }
+
+  /** Writes the file. If that fails, the audience is still required, and the file is written later. */
+  async #save(): Promise<void> {
+    const { file, log, clock } = this.#options;
+    if (clock() < this.#saveAgainAt) return;
+    this.#saveAgainAt = clock() + PAUSE_MS;
+    try {
+      await writeAudiences(file, this.#remembered);
+      this.#isSaved = true;
+    } catch (error) {
+      log.error({ error, file }, "failed to store the audience");
+    }
+  }
+
+  #announce(): void {
+    const { issuer, log } = this.#options;
+    const message = `only tokens for the remembered audience are accepted; set ${VARIABLE} to choose another, or * for any`;
+    log.warn({ issuer, audience: this.#expected, variable: VARIABLE }, message);
+  }
+
+  #warn(audience: readonly string[]): void {
+    const { configured, log, clock } = this.#options;
+    if (configured !== null || clock() < this.#warnAgainAt) return;
+    this.#warnAgainAt = clock() + PAUSE_MS;
+    log.warn({ audience, expected: this.#expected, variable: VARIABLE }, "rejected a token for another audience");
+  }
+}
+
+function readOrNone(file: string, log: Logger): Promise<RememberedAudiences> {
+  return readAudiences(file).catch((error: unknown) => {
+    log.error({ error, file }, "failed to read the stored audiences");
+    return {};
+  });
+}
+
+/** Removes a trailing slash: providers write their issuer with or without one. */
+function keyOf(issuer: string): string {
+  return issuer.replace(/\/+$/, "");
+}

@@ -1,0 +1,139 @@
+import type { OperatorAuthority } from "../../../core/platform/operator-authority.ts";
+import type { TenantGate } from "../../../core/platform/tenant-gate.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { type Claims, CredentialAccess, Member, type Membership, OperatorAccess } from "../../../core/request/membership.ts";
+import { NO_ROLE } from "../../../core/request/role-grant.ts";
+import type { Authenticated, OpenAccess } from "../access/open-access.ts";
+import type { MemberDirectory } from "../members/member-directory.ts";
+
+/** Verifies tokens. */
+export interface TokenVerifier {
+  /**
+   * @param address IP address of the caller
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED; SHUTTING_DOWN if no token can be verified yet
+   */
+  verify(token: string, address: string): Promise<Claims>;
+  /**
+   * Admits the bearer of a verified token. Implemented by verifiers whose decision depends on earlier admissions.
+   *
+   * @throws GatewayError AUTH_FAILED, and the errors of `enter`
+   */
+  admit?<T>(claims: Claims, enter: () => Promise<T>): Promise<T>;
+  /** Rejects if the token issuer is unavailable. Omitted if there is no issuer. */
+  check?(): Promise<void>;
+}
+
+/** Authenticates API keys. */
+export interface KeyAuthenticator {
+  /**
+   * Authenticates the bearer of an API key. Returns null if the token is none.
+   *
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
+   */
+  authenticate(token: string, address: string): Promise<Authenticated> | null;
+}
+
+/** Decisions of the level above tenants. */
+interface Platform {
+  readonly gate: Pick<TenantGate, "check">;
+  readonly operators: Pick<OperatorAuthority, "includes">;
+}
+
+/** Identity of every caller in dev mode. */
+export const DEVELOPER: Claims = { userId: "dev-user-001", email: "developer@example.com", tenantId: "dev", expiresAt: null };
+
+/** Accepts any token as that of the developer. */
+export const devVerifier: TokenVerifier = { verify: async () => DEVELOPER };
+
+/** Authenticates callers: the token determines the identity, the membership the permissions. */
+export class Authenticator {
+  readonly #verifier: TokenVerifier;
+  readonly #members: MemberDirectory;
+  readonly #access: OpenAccess;
+  readonly #keys: KeyAuthenticator;
+  readonly #platform: Platform;
+
+  constructor(verifier: TokenVerifier, members: MemberDirectory, access: OpenAccess, keys: KeyAuthenticator, platform: Platform) {
+    this.#platform = platform;
+    this.#verifier = verifier;
+    this.#members = members;
+    this.#access = access;
+    this.#keys = keys;
+  }
+
+  /**
+   * @param address IP address of the caller
+   * @param owner current owner of the connection. A token of another user is rejected before it can create a membership
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN, INVALID_STATE, TENANT_SUSPENDED, TENANT_ARCHIVED
+   */
+  async authenticate(token: string, address: string, owner: Membership | null = null): Promise<Authenticated> {
+    const byKey = await this.#byKey(token, address);
+    if (byKey !== null) {
+      checkOwner(owner, byKey.membership);
+      return byKey;
+    }
+    return this.#enter(token, address, (claims) => {
+      checkOwner(owner, claims);
+      this.#platform.gate.check(claims.tenantId);
+      return this.#members.membership(claims);
+    });
+  }
+
+  /**
+   * Authenticates a caller who need not be a member of the tenant. The returned membership has no permissions, unless it is that of an
+   * API key, and only an email address that the caller owns, because invitations are for addresses.
+   *
+   * @param address IP address of the caller
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN, TENANT_SUSPENDED, TENANT_ARCHIVED
+   */
+  async identify(token: string, address: string): Promise<Authenticated> {
+    const caller = (await this.#byKey(token, address)) ?? (await this.#enter(token, address, withoutRole));
+    this.#platform.gate.check(caller.membership.tenantId);
+    return caller;
+  }
+
+  /**
+   * Authenticates an operator, whatever the state of the tenant in their token. The returned membership has no permissions.
+   *
+   * @param address IP address of the caller
+   * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
+   */
+  async operator(token: string, address: string): Promise<Authenticated> {
+    if ((await this.#byKey(token, address)) !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
+    const { membership, expiresAt } = await this.#enter(token, address, withoutRole);
+    if (!(await this.#platform.operators.includes(membership))) {
+      throw new GatewayError("FORBIDDEN", "Only operators of the gateway can do this.");
+    }
+    return { membership: new OperatorAccess(membership.member, { signIn: membership.signIn }), expiresAt };
+  }
+
+  /** Authenticates the bearer of an API key. Returns null if the token is none. */
+  async #byKey(token: string, address: string): Promise<Authenticated | null> {
+    const caller = await this.#keys.authenticate(token, address);
+    if (caller !== null) this.#platform.gate.check(caller.membership.tenantId);
+    return caller;
+  }
+
+  /** Verifies a token, and admits its bearer. */
+  async #enter(token: string, address: string, memberOf: (claims: Claims) => Promise<Member>): Promise<Authenticated> {
+    const claims = await this.#verifier.verify(token, address);
+    // The verifier may have answered from its cache.
+    this.#access.check(claims.sessionId);
+    const enter = async () => memberOf(claims);
+    const member = await (this.#verifier.admit?.(claims, enter) ?? enter());
+    const isKnown = claims.sessionId !== undefined || claims.authenticatedAt !== undefined;
+    const membership = isKnown ? new CredentialAccess(member, { signIn: claims }) : member;
+    return { membership, expiresAt: claims.expiresAt };
+  }
+}
+
+/** @throws GatewayError INVALID_STATE if a connection belongs to another user */
+function checkOwner(owner: Membership | null, caller: Pick<Membership, "tenantId" | "userId">): void {
+  if (owner === null || (owner.tenantId === caller.tenantId && owner.userId === caller.userId)) return;
+  throw new GatewayError("INVALID_STATE", "The connection belongs to another user. Open a new connection.");
+}
+
+/** Returns the bearer of a token as a member without permissions. */
+async function withoutRole({ userId, tenantId, email, hasUnverifiedEmail }: Claims): Promise<Member> {
+  return new Member(userId, tenantId, hasUnverifiedEmail ? "" : email, NO_ROLE);
+}

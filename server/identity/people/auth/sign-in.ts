@@ -1,0 +1,75 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { IssuerConfig } from "../../../core/config/authentication.ts";
+import type { IdentityConfig } from "../../../core/config/identity.ts";
+
+/** An issuer at which people sign in, by the authorization code flow with PKCE (RFC 7636). */
+export interface SignInIssuer {
+  /** Name by which people recognize it. */
+  readonly name: string;
+  readonly clientId: string;
+  readonly scope: string;
+  /** Requested audience of the token. */
+  readonly audience?: string;
+  readonly authorizationEndpoint: string;
+  readonly tokenEndpoint: string;
+}
+
+/** Sign-in on the gateway's own pages. Without issuers and accounts, people enter a token. */
+export interface SignIn {
+  readonly issuers?: readonly SignInIssuer[];
+  /** Whether people have their accounts at the gateway itself. */
+  readonly hasAccounts?: true;
+  /** Whether the gateway can send links by mail. */
+  readonly canSendMail?: boolean;
+  /** Whether people may create an account without an invitation. */
+  readonly isOpen?: boolean;
+}
+
+/** Time after which the endpoints are looked for again if the issuer did not respond, in ms. */
+const PAUSE_MS = 30_000;
+/** Time for which a page waits for the endpoints of an issuer, in ms. Later pages have them. */
+const PATIENCE_MS = 1000;
+
+/** Returns a function that finds out how people sign in; it returns null in dev mode. */
+export function signInWith(
+  config: Omit<IdentityConfig, "autoJoinRole"> & { devMode: boolean },
+  now: () => number,
+): () => Promise<SignIn | null> {
+  const { devMode, authUrl, namedIssuers, builtinIdentity } = config;
+  const searches = [
+    ...(authUrl === null ? [] : [issuerSearch(new URL(authUrl).host, authUrl, config, now)]),
+    ...namedIssuers.map((issuer) => issuerSearch(issuer.name, issuer.authUrl, issuer, now)),
+  ];
+  return async () => {
+    if (devMode) return null;
+    if (builtinIdentity !== null) {
+      return { hasAccounts: true, canSendMail: builtinIdentity.smtpUrl !== null, isOpen: builtinIdentity.isOpen };
+    }
+    // An issuer that is down must not hold up the users of the others.
+    const issuers = await Promise.all(searches.map((search) => Promise.race([search(), delay(PATIENCE_MS, null, { ref: false })])));
+    return { issuers: issuers.filter((issuer) => issuer !== null) };
+  };
+}
+
+/** Returns a function that finds an issuer's endpoints; it returns null if its users enter a token, and while it does not respond. */
+function issuerSearch(
+  name: string,
+  url: string,
+  { authClientId: clientId, authScope: scope, authAudience }: IssuerConfig,
+  now: () => number,
+): () => Promise<SignInIssuer | null> {
+  if (clientId === null) return async () => null;
+  let found: { readonly issuer: Promise<SignInIssuer | null>; readonly retryAt: number } | undefined;
+  const search = async (): Promise<SignInIssuer | null> => {
+    const { findEndpoints } = await import("./key-search.ts");
+    const endpoints = await findEndpoints(url);
+    if (endpoints === null) return null;
+    if (found !== undefined) found = { ...found, retryAt: Number.POSITIVE_INFINITY };
+    const audience = typeof authAudience === "object" && authAudience?.length === 1 ? authAudience[0] : undefined;
+    return { name, clientId, scope, ...(audience === undefined ? {} : { audience }), ...endpoints };
+  };
+  return () => {
+    if (found === undefined || now() >= found.retryAt) found = { issuer: search(), retryAt: now() + PAUSE_MS };
+    return found.issuer;
+  };
+}

@@ -1,0 +1,71 @@
+import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
+import type { RoleGrant } from "../../../core/request/role-grant.ts";
+import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { Gateways } from "../../../core/util/gateways.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { grantOf, type MemberDirectory } from "../members/member-directory.ts";
+import type { RoleStore } from "../roles/role-store.ts";
+
+export interface AutoJoinOptions {
+  readonly storage: Pick<Storage, "query" | "transact">;
+  readonly gateways: Pick<Gateways, "publish" | "subscribe">;
+  readonly members: Pick<MemberDirectory, "read">;
+  readonly index: Pick<MembershipIndex, "add">;
+  readonly roles: Pick<RoleStore, "grant">;
+  /** Runs changes of the members and roles of a tenant one after the other. */
+  readonly changes: Queue;
+  /** Called at every gateway after somebody has joined. */
+  readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => void;
+  readonly now: () => number;
+}
+
+/** A person with an account at the gateway. */
+interface Person {
+  readonly userId: string;
+  readonly email: string;
+}
+
+/** Topic of the news that somebody has joined. The entry in the journal does not tell whether the tenant is told of it. */
+const JOINED = "member.joined";
+
+/** Makes people members who may join a tenant without an invitation. */
+export class AutoJoin {
+  readonly #options: AutoJoinOptions;
+
+  constructor(options: AutoJoinOptions) {
+    this.#options = options;
+    options.gateways.subscribe(JOINED, ([tenantId, userId, role, permissions]: [string, string, string, string]) =>
+      options.onJoined(tenantId, userId, grantOf({ role, role_permissions: permissions })),
+    );
+  }
+
+  /** Makes a person a member of a tenant that is open, unless they are or were one. A tenant without owner admits nobody. */
+  async join(tenantId: string, role: string, person: Person): Promise<void> {
+    const { members, changes } = this.#options;
+    if ((await members.read(tenantId, person.userId)) !== undefined) return;
+    await changes.run(tenantId, () => this.#add(tenantId, role, person));
+  }
+
+  async #add(tenantId: string, role: string, { userId, email }: Person): Promise<void> {
+    const { storage, gateways, index, roles, now, onJoined } = this.#options;
+    const grant = await roles.grant(tenantId, role);
+    const sql = "SELECT 1 AS found FROM members WHERE role = 'owner' AND removed = 0 LIMIT 1";
+    const hasOwner = (await storage.query({ kind: "registry", tenantId }, sql, [])).length > 0;
+    // The role may have been deleted.
+    if (grant === null || !hasOwner) return;
+    const time = now();
+    const join = {
+      sql: "INSERT OR IGNORE INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, ?, ?, ?)",
+      params: [userId, email, role, time, time],
+    };
+    const change = { data: { role }, before: null, after: { role } };
+    const entry = journalEntry(byUser(userId), { type: "member.joined", subject: `members/${userId}`, ...change });
+    await index.add(tenantId, userId);
+    const [joined] = await storage.transact({ kind: "registry", tenantId }, [join, entry]);
+    if (joined !== 1) return;
+    onJoined(tenantId, userId, grant);
+    // Within the queue, so that it comes before later changes of the member.
+    await gateways.publish(JOINED, [tenantId, userId, role, JSON.stringify([...grant.permissions])]);
+  }
+}

@@ -1,0 +1,56 @@
+import type { Config } from "../../../core/config/environment.ts";
+import { inOneLine } from "../../../core/util/in-one-line.ts";
+import type { Mail } from "../../provider/mail.ts";
+
+export interface MailedInvitation {
+  /** Address of the invited person. */
+  readonly email: string;
+  /** Address of the member who invites, else their user ID. */
+  readonly inviter: string;
+  readonly tenantId: string;
+  readonly role: string;
+  /** Unix milliseconds. */
+  readonly expiresAt: number;
+  readonly link: string;
+}
+
+/** Mails an invitation. Rejects if the mail server does not take it. */
+export type MailInvitation = (invitation: MailedInvitation) => Promise<void>;
+
+/** Time for which the member who invites waits for the mail server, in ms. */
+const PATIENCE_MS = 15_000;
+const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
+
+/** Returns the function that mails invitations; null without a mail server. */
+export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): MailInvitation | null {
+  if (mail === null) return null;
+  return async (invitation) => {
+    // Otherwise the address in the link comes from the request, and could be that of another site.
+    if (publicUrl === null) throw new Error("Mail contains links to the gateway. Set PUBLIC_URL to its address.");
+    const { mailBy } = await import("../../provider/mail.ts");
+    const { promise: late, reject } = Promise.withResolvers<never>();
+    const timer = setTimeout(() => reject(new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`)), PATIENCE_MS);
+    try {
+      await Promise.race([mailBy(mail.smtpUrl, mail.from)(mailOf(invitation)), late]);
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+}
+
+/** Returns the mail for an invited person. Pure. */
+export function mailOf({ email, inviter, tenantId, role, expiresAt, link }: MailedInvitation): Mail {
+  const name = inOneLine(inviter);
+  return {
+    to: email,
+    subject: `${name} invites you to Diminuendo`,
+    text: `${name} invites you to work with AI agents in Diminuendo, as a member of "${tenantId}" with the role "${role}".
+
+To accept, open this link. It works once, until ${new Date(expiresAt).toLocaleString("en-GB", TIME)} UTC:
+
+${link}
+
+The link is for you alone, so do not pass it on. If you do not expect this invitation, ignore this message: you join only if you open the link and sign in.
+`,
+  };
+}

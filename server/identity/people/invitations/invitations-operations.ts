@@ -1,0 +1,90 @@
+import type * as rest from "../../../../generated/gateway/operations.ts";
+import type { Invitation } from "../../../../generated/gateway/types.ts";
+import { joinLink } from "../../../core/platform/join-link.ts";
+import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { paginate } from "../../../core/request/paging.ts";
+import type { RoleStore } from "../roles/role-store.ts";
+import type { MailInvitation } from "./invitation-mail.ts";
+import type { InvitationRow, Invitations } from "./invitations.ts";
+
+const HOUR_MS = 3_600_000;
+
+export interface InvitationsOperationsOptions {
+  readonly invitations: Invitations;
+  readonly roles: Pick<RoleStore, "grant">;
+  /** Null without a mail server. */
+  readonly mail: MailInvitation | null;
+}
+
+/** REST endpoints of invitations. */
+export class InvitationsOperations implements rest.InvitationsOperations<Call> {
+  readonly #invitations: Invitations;
+  readonly #roles: Pick<RoleStore, "grant">;
+  readonly #mail: MailInvitation | null;
+
+  constructor({ invitations, roles, mail }: InvitationsOperationsOptions) {
+    this.#invitations = invitations;
+    this.#roles = roles;
+    this.#mail = mail;
+  }
+
+  async list({ limit, cursor }: rest.InvitationsListInput, { membership }: Call) {
+    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+    const rows = await this.#invitations.list(membership.tenantId);
+    const { items, nextCursor } = paginate(rows.slice(offset), limit, () => encodeCursor([offset + limit]));
+    return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
+  }
+
+  async create({ body }: rest.InvitationsCreateInput, call: Call) {
+    const { tenantId, userId } = call.membership;
+    const { email = null, role, expiresInHours } = body;
+    const grant = await this.#roles.grant(tenantId, role);
+    if (grant === null) throw invalidField("/role", "must be a role of the tenant");
+    for (const permission of grant.permissions) requirePermission(call.membership, permission);
+    if (role === "owner" && !mayManageOwners(call.membership)) throw new GatewayError("FORBIDDEN", "Only an owner can invite an owner.");
+    const invitation = { tenantId, role, email, createdBy: userId, expiresInMs: expiresInHours * HOUR_MS };
+    const { row, token } = await this.#invitations.create(invitation, call.origin);
+    const link = joinLink(call.http.gatewayUrl, token, row.id);
+    return { status: 201, body: { ...toView(row), token, link, mailed: await this.#deliver(row, link, call) } } as const;
+  }
+
+  /** Mails an invitation that is for an address. Returns whether the mail server has taken it. */
+  async #deliver({ email, role, expires_at: expiresAt }: InvitationRow, link: string, call: Call): Promise<boolean> {
+    if (email === null || this.#mail === null) return false;
+    const { tenantId, userId, email: ownEmail } = call.membership;
+    try {
+      await this.#mail({ email, inviter: ownEmail || userId, tenantId, role, expiresAt, link });
+      return true;
+    } catch (error) {
+      call.log.warn({ error }, "mail of an invitation failed");
+      return false;
+    }
+  }
+
+  async delete({ invitationId }: rest.InvitationsDeleteInput, call: Call) {
+    const isDeleted = await this.#invitations.delete(call.membership.tenantId, invitationId.toLowerCase(), call.origin);
+    if (!isDeleted) throw new GatewayError("NOT_FOUND", "The invitation does not exist, or was accepted.");
+    return { status: 204 } as const;
+  }
+
+  async accept({ invitationId, body }: rest.InvitationsAcceptInput, { membership }: Call) {
+    const { tenantId, userId, email, key } = membership;
+    if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
+    const expected = { tenantId, id: invitationId.toLowerCase() };
+    return { status: 200, body: await this.#invitations.accept({ token: body.token, userId, email }, expected) } as const;
+  }
+}
+
+function toView({ id, email, role, created_by, created_at, expires_at }: InvitationRow): Invitation {
+  return {
+    id,
+    ...(email === null ? {} : { email }),
+    role,
+    createdBy: created_by,
+    createdAt: new Date(created_at).toISOString(),
+    expiresAt: new Date(expires_at).toISOString(),
+  };
+}

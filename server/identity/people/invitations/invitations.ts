@@ -1,0 +1,257 @@
+import { randomUUID } from "node:crypto";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { RoleGrant } from "../../../core/request/role-grant.ts";
+import { hashOfToken, newToken } from "../../../core/security/random-token.ts";
+import { byUser, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { RoleStore } from "../roles/role-store.ts";
+
+/** A stored invitation. Of its token, only a hash is stored. */
+export interface InvitationRow {
+  id: string;
+  /** Address that the invitation is for; null for anybody who has the token. */
+  email: string | null;
+  role: string;
+  /** Member who invited, or `BY_OPERATOR`. */
+  created_by: string;
+  created_at: number;
+  expires_at: number;
+  accepted_by: string | null;
+}
+
+export interface NewInvitation {
+  readonly tenantId: string;
+  readonly role: string;
+  readonly email: string | null;
+  /** Member who invites, or `BY_OPERATOR`. */
+  readonly createdBy: string;
+  readonly expiresInMs: number;
+}
+
+/** A person who joins by invitation. */
+export interface Joining {
+  readonly token: string;
+  readonly userId: string;
+  readonly email: string;
+}
+
+export interface InvitationsOptions {
+  readonly storage: Storage;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants">;
+  readonly roles: Pick<RoleStore, "grant">;
+  readonly index: Pick<MembershipIndex, "add">;
+  /** Runs changes of the members and roles of a tenant one after the other. */
+  readonly changes: Queue;
+  /** Called after somebody has joined. */
+  readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => void;
+  readonly now: () => number;
+}
+
+/** Maker of the invitation for a tenant's first owner, which works only while the tenant has no members. No user has this ID. */
+export const BY_OPERATOR = "";
+
+/** Earlier versions stored the first owner's invitation here, without a maker. Its link is replaced by one for an operator. */
+const OPEN = `accepted_by IS NULL AND expires_at > ? AND created_by IS NOT NULL
+  AND (created_by <> '${BY_OPERATOR}' OR NOT EXISTS (SELECT 1 FROM members))`;
+
+/** Invitations to tenants. Each works once. */
+export class Invitations {
+  readonly #options: InvitationsOptions;
+
+  constructor(options: InvitationsOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Creates an invitation. The token is returned this once.
+   *
+   * @throws GatewayError CONFLICT if the tenant has too many
+   */
+  async create(
+    { tenantId, role, email, createdBy, expiresInMs }: NewInvitation,
+    origin: Origin,
+  ): Promise<{ row: InvitationRow; token: string }> {
+    const { storage, sessions, now } = this.#options;
+    const secret = newToken();
+    const createdAt = now();
+    const row: InvitationRow = {
+      id: randomUUID(),
+      email: email?.toLowerCase() ?? null,
+      role,
+      created_by: createdBy,
+      created_at: createdAt,
+      expires_at: createdAt + expiresInMs,
+      accepted_by: null,
+    };
+    await sessions.openTenant(tenantId);
+    const entry = journalEntry(origin, {
+      type: "invitation.created",
+      subject: subjectOf(row.id),
+      data: { role },
+      before: null,
+      after: { role },
+    });
+    const expired = { sql: "DELETE FROM invitations WHERE accepted_by IS NULL AND expires_at <= ?", params: [createdAt] };
+    try {
+      await storage.transact({ kind: "registry", tenantId }, [expired, insertion(row, secret), entry]);
+    } catch (error) {
+      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.openInvitations} open invitations already. Delete one first.`);
+    }
+    return { row, token: `${tenantId}.${secret}` };
+  }
+
+  /** Lists the invitations that can still be accepted, the newest first. */
+  list(tenantId: string): Promise<InvitationRow[]> {
+    const sql = `SELECT id, email, role, created_by, created_at, expires_at, accepted_by FROM invitations WHERE ${OPEN} ORDER BY created_at DESC, id`;
+    return this.#options.storage.query<InvitationRow>({ kind: "registry", tenantId }, sql, [this.#options.now()]);
+  }
+
+  /** Deletes an invitation. Returns false if there is none, or if it was accepted. */
+  async delete(tenantId: string, id: string, origin: Origin): Promise<boolean> {
+    const statement = { sql: "DELETE FROM invitations WHERE id = ? AND accepted_by IS NULL", params: [id] };
+    const entry = journalEntry(origin, { type: "invitation.deleted", subject: subjectOf(id), data: {}, before: {}, after: null });
+    const [changes] = await this.#options.storage.transact({ kind: "registry", tenantId }, [statement, entry]);
+    return changes === 1;
+  }
+
+  /** Whether somebody can join by a token. @param email address of the person; null if not known yet */
+  async isOpen(token: string, email: string | null): Promise<boolean> {
+    const found = await this.#find(token);
+    if (found === null) return false;
+    const { tenantId, row } = found;
+    const isForThem = email === null || row.email === null || row.email === email.toLowerCase();
+    return isForThem && (await this.#backedGrant(tenantId, row)) !== null;
+  }
+
+  /**
+   * Makes a person a member, and uses the invitation up. Who is a member already, keeps their role, and the invitation stays open.
+   *
+   * @param expected tenant and ID that the invitation must have, if the person names them
+   * @throws GatewayError NOT_FOUND if the invitation is not valid
+   */
+  async accept(
+    { token, userId, email }: Joining,
+    expected?: { readonly tenantId: string; readonly id: string },
+  ): Promise<{ tenantId: string; role: string }> {
+    const found = await this.#find(token, userId);
+    if (found === null) throw notValid();
+    const { tenantId, row } = found;
+    if (expected !== undefined && expected.tenantId !== tenantId) throw otherTenant(tenantId, expected.tenantId);
+    if (expected !== undefined && expected.id !== row.id) throw notValid();
+    return this.#options.changes.run(tenantId, () => this.#join(found, userId, email));
+  }
+
+  async #join(
+    { tenantId, row }: { tenantId: string; row: InvitationRow },
+    userId: string,
+    email: string,
+  ): Promise<{ tenantId: string; role: string }> {
+    const { storage, index, now, onJoined } = this.#options;
+    const current = await this.#roleOf(tenantId, userId);
+    if (current !== null) return { tenantId, role: current };
+    if (row.email !== null && row.email !== email.toLowerCase()) throw otherAddress(email);
+    const grant = await this.#backedGrant(tenantId, row);
+    if (grant === null) throw notValid();
+    const time = now();
+    const use: Statement = {
+      sql: `UPDATE invitations SET accepted_by = ?, accepted_at = ? WHERE id = ? AND ${OPEN}`,
+      params: [userId, time, row.id, time],
+      expectChanges: 1,
+    };
+    const join: Statement = {
+      sql: `INSERT INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, ?, ?, ?)
+            ON CONFLICT (user_id) DO UPDATE
+            SET email = excluded.email, role = excluded.role, created_at = excluded.created_at, updated_at = excluded.updated_at, removed = 0`,
+      params: [userId, email === "" ? null : email, row.role, time, time],
+    };
+    const entry = journalEntry(byUser(userId), {
+      type: "invitation.accepted",
+      subject: subjectOf(row.id),
+      data: { userId, role: row.role },
+      before: null,
+      after: { role: row.role },
+    });
+    await index.add(tenantId, userId);
+    try {
+      await storage.transact({ kind: "registry", tenantId }, [use, join, entry]);
+    } catch (error) {
+      throw error instanceof StorageError && error.failure === "condition" ? notValid() : error;
+    }
+    onJoined(tenantId, userId, grant);
+    return { tenantId, role: row.role };
+  }
+
+  /** Returns the role of an invitation; null if it is gone, or if the member who invited lacks one of its permissions by now. */
+  async #backedGrant(tenantId: string, { created_by: createdBy, role }: InvitationRow): Promise<RoleGrant | null> {
+    const { roles } = this.#options;
+    const grant = await roles.grant(tenantId, role);
+    if (grant === null || createdBy === BY_OPERATOR) return grant;
+    const makersRole = await this.#roleOf(tenantId, createdBy);
+    if (makersRole === null || (role === "owner" && makersRole !== "owner")) return null;
+    const own = await roles.grant(tenantId, makersRole);
+    return own !== null && [...grant.permissions].every((permission) => own.permissions.has(permission)) ? grant : null;
+  }
+
+  /** Returns the name of a member's role; null if the user is no member. */
+  async #roleOf(tenantId: string, userId: string): Promise<string | null> {
+    const sql = "SELECT role FROM members WHERE user_id = ? AND removed = 0";
+    const [member] = await this.#options.storage.query<{ role: string }>({ kind: "registry", tenantId }, sql, [userId]);
+    return member?.role ?? null;
+  }
+
+  /**
+   * Finds an invitation that can be accepted. Opens no tenant that does not exist, as opening creates it.
+   *
+   * @param userId person who may have accepted it already, and repeats the request because the answer was lost
+   */
+  async #find(token: string, userId: string | null = null): Promise<{ tenantId: string; row: InvitationRow } | null> {
+    const { storage, sessions, now } = this.#options;
+    const end = token.lastIndexOf(".");
+    const tenantId = token.slice(0, Math.max(end, 0));
+    if (!(await sessions.tenants()).includes(tenantId)) return null;
+    await sessions.openTenant(tenantId);
+    const sql = `SELECT * FROM invitations WHERE token_hash = ? AND (${OPEN} OR accepted_by = ?)`;
+    const params = [hashOfToken(token.slice(end + 1)), now(), userId];
+    const [row] = await storage.query<InvitationRow>({ kind: "registry", tenantId }, sql, params);
+    return row === undefined ? null : { tenantId, row };
+  }
+}
+
+function insertion(row: InvitationRow, secret: string): Statement {
+  const { id, email, role, created_by, created_at, expires_at } = row;
+  return {
+    sql: `INSERT INTO invitations (id, token_hash, email, role, created_by, created_at, expires_at)
+          SELECT ?, ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM invitations WHERE accepted_by IS NULL) < ?`,
+    params: [id, hashOfToken(secret), email, role, created_by, created_at, expires_at, LIMITS.openInvitations],
+    expectChanges: 1,
+  };
+}
+
+function subjectOf(id: string): string {
+  return `invitations/${id}`;
+}
+
+function notValid(): GatewayError {
+  return new GatewayError("NOT_FOUND", "The invitation was used or withdrawn, or has expired. Ask for a new one.");
+}
+
+/** @param email address of the person; empty if their identity provider confirms none */
+function otherAddress(email: string): GatewayError {
+  const message =
+    email === ""
+      ? "The invitation is for an email address, and your identity provider confirms none for you. Ask for an invitation without an address."
+      : `The invitation is for another email address than ${email}. Sign in with the invited address, or ask for a new invitation.`;
+  return new GatewayError("NOT_FOUND", message);
+}
+
+function otherTenant(invited: string, signedIn: string): GatewayError {
+  const message = `The invitation is for the tenant "${invited}", but your sign-in is for "${signedIn}". Sign in at the provider of "${invited}".`;
+  return new GatewayError("NOT_FOUND", message);
+}

@@ -1,0 +1,234 @@
+import type { Permission, Role } from "../../../../generated/gateway/types.ts";
+import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { type Claims, Member } from "../../../core/request/membership.ts";
+import { customGrant, isPredefined, NO_ROLE, predefinedGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
+import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+
+/** A member's row. */
+export interface MemberRow {
+  user_id: string;
+  email: string | null;
+  role: string;
+  /** Permissions of a role of the tenant's own, as JSON; null for a predefined role. */
+  role_permissions: string | null;
+  created_at: number;
+  updated_at: number;
+  /** 1 if the member was removed and must not rejoin automatically. */
+  removed: number;
+}
+
+export interface MemberDirectoryOptions {
+  storage: Storage;
+  sessions: Pick<SessionDirectory, "openTenant">;
+  index: Pick<MembershipIndex, "add">;
+  /** Role for users with a valid token who are not members yet; null rejects them. */
+  autoJoinRole: Role | null;
+  /**
+   * Whether people have accounts at the gateway. A valid token then admits nobody, not even the first user of a tenant, and changes no
+   * address: it may be older than the change that `storeEmail` has stored.
+   */
+  hasAccounts?: boolean;
+  now: () => number;
+  /** Logs a failure that is not reported to any client. */
+  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+const SELECT = "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
+
+/**
+ * Members of all tenants. Each active member has one shared object, held by weak reference: it exists while a connection, a stream or a
+ * request uses it.
+ */
+export class MemberDirectory {
+  readonly #options: MemberDirectoryOptions;
+  readonly #memberships = new Map<string, WeakRef<Member>>();
+  /** Reads in progress. */
+  readonly #admitting = new Map<string, Promise<Member>>();
+  /** Reads in progress that a change has overtaken. They are repeated. */
+  readonly #outdated = new Set<string>();
+  readonly #gone = new FinalizationRegistry<string>((key) => {
+    // The member may have reconnected, with a new object.
+    if (this.#memberships.get(key)?.deref() === undefined) this.#memberships.delete(key);
+  });
+
+  constructor(options: MemberDirectoryOptions) {
+    this.#options = options;
+  }
+
+  /** Number of members in memory. */
+  get size(): number {
+    return this.#memberships.size;
+  }
+
+  /**
+   * Returns the membership of a token's user. The first user of a tenant becomes its owner; later ones join with the configured role.
+   *
+   * @throws GatewayError FORBIDDEN if the user may not join
+   */
+  async membership(claims: Claims): Promise<Member> {
+    const membership = this.known(claims.tenantId, claims.userId) ?? (await this.#admit(claims));
+    if (!this.#options.hasAccounts && claims.email !== "" && claims.email !== membership.email) {
+      membership.email = claims.email;
+      void this.#writeEmail(claims.tenantId, claims.userId, claims.email);
+    }
+    return membership;
+  }
+
+  /** Gives a member an address, and logs a failure to write it. Returns false if they have it already. */
+  async storeEmail(tenantId: string, userId: string, email: string): Promise<boolean> {
+    if ((await this.read(tenantId, userId))?.email === email) return false;
+    await this.#writeEmail(tenantId, userId, email);
+    const key = keyOf(tenantId, userId);
+    if (this.#admitting.has(key)) this.#outdated.add(key);
+    const member = this.known(tenantId, userId);
+    if (member !== undefined) member.email = email;
+    return true;
+  }
+
+  /** Lists the members of a tenant in the order in which they joined. */
+  list(tenantId: string): Promise<MemberRow[]> {
+    return this.#options.storage.query<MemberRow>(
+      { kind: "registry", tenantId },
+      `${SELECT} WHERE removed = 0 ORDER BY created_at, user_id`,
+      [],
+    );
+  }
+
+  /** Reads a member's row, even if removed; undefined if there is none. */
+  async read(tenantId: string, userId: string): Promise<MemberRow | undefined> {
+    const [row] = await this.#options.storage.query<MemberRow>({ kind: "registry", tenantId }, `${SELECT} WHERE user_id = ?`, [userId]);
+    return row;
+  }
+
+  /** Returns a member with their current permissions; null if the user is not a member, and must not join by this. */
+  async current(tenantId: string, userId: string): Promise<Member | null> {
+    if ((await this.read(tenantId, userId)) === undefined) return null;
+    try {
+      return await this.membership({ tenantId, userId, email: "", expiresAt: null });
+    } catch (error) {
+      if (error instanceof GatewayError && error.code === "FORBIDDEN") return null;
+      throw error;
+    }
+  }
+
+  /** Returns the membership if it is in memory. */
+  known(tenantId: string, userId: string): Member | undefined {
+    return this.#memberships.get(keyOf(tenantId, userId))?.deref();
+  }
+
+  /**
+   * Gives a member a role that was stored. Returns the member if they are in memory.
+   *
+   * @param grant null if the member was removed
+   */
+  assign(tenantId: string, userId: string, grant: RoleGrant | null): Member | undefined {
+    const key = keyOf(tenantId, userId);
+    const member = this.known(tenantId, userId);
+    if (this.#admitting.has(key)) this.#outdated.add(key);
+    if (grant === null) this.#memberships.delete(key);
+    // Also for a removed member: requests that have begun must not change anything any more.
+    if (member !== undefined) member.grant = grant ?? NO_ROLE;
+    return member;
+  }
+
+  /** Gives the members of a role its new permissions. */
+  regrant(tenantId: string, grant: RoleGrant): void {
+    for (const key of this.#admitting.keys()) if (key.startsWith(keyOf(tenantId, ""))) this.#outdated.add(key);
+    for (const reference of this.#memberships.values()) {
+      const member = reference.deref();
+      if (member?.tenantId === tenantId && member.grant.name === grant.name) member.grant = grant;
+    }
+  }
+
+  /** Reads a membership, unless that is being done. */
+  #admit(claims: Claims): Promise<Member> {
+    const key = keyOf(claims.tenantId, claims.userId);
+    const admitting = this.#admitting.get(key) ?? this.#load(key, claims);
+    this.#admitting.set(key, admitting);
+    return admitting;
+  }
+
+  /** Reads a membership and keeps a weak reference to it. */
+  async #load(key: string, claims: Claims): Promise<Member> {
+    const { tenantId, userId } = claims;
+    try {
+      let row = await this.#readOrJoin(claims);
+      while (this.#outdated.delete(key)) row = await this.read(tenantId, userId);
+      if (row === undefined || row.removed === 1)
+        throw new GatewayError("FORBIDDEN", "You are not a member of this tenant. Ask one of its owners to add you.");
+      const member = new Member(userId, tenantId, row.email ?? "", grantOf(row));
+      this.#memberships.set(key, new WeakRef(member));
+      this.#gone.register(member, key);
+      return member;
+    } finally {
+      this.#admitting.delete(key);
+      this.#outdated.delete(key);
+    }
+  }
+
+  async #readOrJoin({ tenantId, userId, email }: Claims): Promise<MemberRow | undefined> {
+    const { storage, sessions, index, autoJoinRole, hasAccounts = false, now } = this.#options;
+    await sessions.openTenant(tenantId);
+    const row = await this.read(tenantId, userId);
+    if (row !== undefined || hasAccounts) return row;
+    // The first member may be this user, who has just joined at another gateway.
+    if (autoJoinRole === null && (await this.#hasMembers(tenantId))) return this.read(tenantId, userId);
+    await index.add(tenantId, userId);
+    await storage.transact({ kind: "registry", tenantId }, joinStatements(userId, email, autoJoinRole, now()));
+    return this.read(tenantId, userId);
+  }
+
+  async #hasMembers(tenantId: string): Promise<boolean> {
+    return (await this.#options.storage.query({ kind: "registry", tenantId }, "SELECT 1 FROM members LIMIT 1", [])).length > 0;
+  }
+
+  async #writeEmail(tenantId: string, userId: string, email: string): Promise<void> {
+    const { storage, now, warn } = this.#options;
+    const statement = { sql: "UPDATE members SET email = ?, updated_at = ? WHERE user_id = ?", params: [email, now(), userId] };
+    const subject = `members/${userId}`;
+    const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
+    await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
+      warn(tenantId, "", "failed to store a member's new email", error);
+    });
+  }
+}
+
+/** Returns the role of a member with its permissions. */
+export function grantOf({ role, role_permissions: permissions }: Pick<MemberRow, "role" | "role_permissions">): RoleGrant {
+  return isPredefined(role) ? predefinedGrant(role) : customGrant(role, JSON.parse(permissions ?? "[]") as Permission[]);
+}
+
+/** Statements of one transaction, so that only one of two concurrent first users becomes owner. */
+function joinStatements(userId: string, email: string, role: Role | null, now: number): Statement[] {
+  const values = [userId, email === "" ? null : email];
+  const joined = (as: Role) =>
+    journalEntry(byUser(userId), {
+      type: "member.joined",
+      subject: `members/${userId}`,
+      data: { role: as },
+      before: null,
+      after: { role: as },
+    });
+  const owner = {
+    sql: "INSERT INTO members (user_id, email, role, created_at, updated_at) SELECT ?, ?, 'owner', ?, ? WHERE NOT EXISTS (SELECT 1 FROM members)",
+    params: [...values, now, now],
+  };
+  if (role === null) return [owner, joined("owner")];
+  return [
+    owner,
+    joined("owner"),
+    {
+      sql: "INSERT OR IGNORE INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, ?, ?, ?)",
+      params: [...values, role, now, now],
+    },
+    joined(role),
+  ];
+}
+
+function keyOf(tenantId: string, userId: string): string {
+  return `${tenantId}/${userId}`;
+}

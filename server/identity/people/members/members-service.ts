@@ -1,0 +1,181 @@
+import type { ManageMembersReceived, MembersHandlers } from "../../../../generated/gateway/handlers.ts";
+import type { Member as MemberView, Permission, Role } from "../../../../generated/gateway/types.ts";
+import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
+import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { limitPageBytes } from "../../../core/request/limit-page-bytes.ts";
+import { customGrant, isPredefined, predefinedGrant, type RoleGrant, roleFields } from "../../../core/request/role-grant.ts";
+import { type EntryDraft, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { grantOf, type MemberDirectory, type MemberRow } from "./member-directory.ts";
+import type { RoleChanges } from "./role-changes.ts";
+
+export interface MembersServiceOptions {
+  storage: Storage;
+  members: MemberDirectory;
+  index: Pick<MembershipIndex, "add">;
+  roleChanges: RoleChanges;
+  /** Runs changes of the members and roles of a tenant one after the other. */
+  changes: Queue;
+  /** Finds a role of a tenant's own. */
+  roles: { read: (tenantId: string, name: string) => Promise<{ readonly permissions: readonly Permission[] } | null> };
+  /** Returns the statements that end what acts for a member who is removed: API keys and automations. */
+  endingsOf: (tenantId: string, userId: string, origin: Origin) => Promise<Statement[]>;
+  /** Called after a member was removed. */
+  onRemoved: (tenantId: string, userId: string) => void;
+  now: () => number;
+}
+
+/** SQL condition: the tenant keeps at least one owner without this member. */
+const ANOTHER_OWNER = "(role <> 'owner' OR (SELECT count(*) FROM members WHERE role = 'owner' AND removed = 0) > 1)";
+
+/** Lists, adds and removes members and sets their roles. Changes apply immediately, also to open connections. */
+export class MembersService implements MembersHandlers<Call> {
+  readonly #options: MembersServiceOptions;
+
+  constructor(options: MembersServiceOptions) {
+    this.#options = options;
+  }
+
+  async manageMembers({ action, userId, role, customRole }: ManageMembersReceived, call: Call) {
+    if (action !== "list") {
+      if (userId === undefined) throw invalidField("/userId", `is required for ${action}`);
+      await this.#options.changes.run(call.membership.tenantId, async () => {
+        if (action === "remove") return this.#remove(userId, call);
+        if (role === undefined && customRole === undefined) throw invalidField("/role", `is required for ${action}`);
+        const grant = customRole === undefined ? predefinedGrant(role as Role) : await this.#customGrant(customRole, call);
+        requireGrant(grant, call);
+        return action === "add" ? this.#add(userId, grant, call) : this.#setRole(userId, grant, call);
+      });
+    }
+    const rows = await this.#options.members.list(call.membership.tenantId);
+    return { members: limitPageBytes(rows.map(toMember)) };
+  }
+
+  /** @throws GatewayError INVALID_MESSAGE if there is no such role */
+  async #customGrant(name: string, { membership }: Call): Promise<RoleGrant> {
+    const role = await this.#options.roles.read(membership.tenantId, name);
+    if (role === null) throw invalidField("/customRole", "must be a role of the tenant's own");
+    return customGrant(name, role.permissions);
+  }
+
+  async #add(userId: string, grant: RoleGrant, call: Call): Promise<void> {
+    const { name: role } = grant;
+    refuseOwnersToAdmins(call, role);
+    const now = this.#options.now();
+    const statement = {
+      sql: `INSERT INTO members (user_id, role, created_at, updated_at) VALUES (?, ?, ?, ?)
+            ON CONFLICT (user_id) DO UPDATE SET role = excluded.role, created_at = excluded.created_at, updated_at = excluded.updated_at, removed = 0
+            WHERE removed = 1`,
+      params: [userId, role, now, now],
+      expectChanges: 1,
+    };
+    await this.#options.index.add(call.membership.tenantId, userId);
+    await this.#transact(
+      call,
+      statement,
+      { type: "member.added", subject: `members/${userId}`, data: { role }, before: null, after: { role } },
+      () => new GatewayError("CONFLICT", "The user is already a member. Use set_role to change the role."),
+    );
+    this.#applied(call, userId, grant);
+  }
+
+  async #setRole(userId: string, grant: RoleGrant, call: Call): Promise<void> {
+    const { name: role } = grant;
+    const existing = await this.#existing(userId, call);
+    refuseOwnersToAdmins(call, role, existing);
+    requireGrant(grantOf(existing), call, OVER_ME);
+    const statement = {
+      sql: `UPDATE members SET role = ?, updated_at = ? WHERE user_id = ? AND removed = 0 AND (? = 'owner' OR ${ANOTHER_OWNER})`,
+      params: [role, this.#options.now(), userId, role],
+      expectChanges: 1,
+    };
+    const entry = { type: "member.role_changed", subject: `members/${userId}`, data: { role } } as const;
+    await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: { role } }, lastOwner);
+    this.#applied(call, userId, grant);
+  }
+
+  async #remove(userId: string, call: Call): Promise<void> {
+    const existing = await this.#existing(userId, call);
+    refuseOwnersToAdmins(call, null, existing);
+    requireGrant(grantOf(existing), call, OVER_ME);
+    const statement = {
+      sql: `UPDATE members SET removed = 1, updated_at = ? WHERE user_id = ? AND removed = 0 AND ${ANOTHER_OWNER}`,
+      params: [this.#options.now(), userId],
+      expectChanges: 1,
+    };
+    const entry = { type: "member.removed", subject: `members/${userId}`, data: {} } as const;
+    const endings = await this.#options.endingsOf(call.membership.tenantId, userId, call.origin);
+    await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: null }, lastOwner, endings);
+    this.#options.onRemoved(call.membership.tenantId, userId);
+    await this.#options.roleChanges.applyRemoval(call.membership.tenantId, userId, call.origin, (close) => call.afterReply(close));
+  }
+
+  async #existing(userId: string, call: Call): Promise<MemberRow> {
+    const row = await this.#options.members.read(call.membership.tenantId, userId);
+    if (row === undefined || row.removed === 1) throw new GatewayError("MEMBER_NOT_FOUND", "The user is not a member of the tenant.");
+    return row;
+  }
+
+  /** Makes a change and records it in the journal. `further` statements follow from it. */
+  async #transact(
+    call: Call,
+    statement: Statement,
+    entry: EntryDraft,
+    refusal: () => GatewayError,
+    further: readonly Statement[] = [],
+  ): Promise<void> {
+    const registry = { kind: "registry", tenantId: call.membership.tenantId } as const;
+    try {
+      await this.#options.storage.transact(registry, [statement, journalEntry(call.origin, entry), ...further]);
+    } catch (error) {
+      throw error instanceof StorageError && error.failure === "condition" ? refusal() : error;
+    }
+  }
+
+  #applied(call: Call, userId: string, grant: RoleGrant): void {
+    // The member may have sent the request.
+    this.#options.roleChanges.apply(call.membership.tenantId, userId, grant, (close) => call.afterReply(close));
+  }
+}
+
+function toMember(row: MemberRow): MemberView {
+  const { user_id, email, created_at, updated_at } = row;
+  return {
+    userId: user_id,
+    ...roleFields(grantOf(row)),
+    createdAt: new Date(created_at).toISOString(),
+    updatedAt: new Date(updated_at).toISOString(),
+    ...(email === null ? {} : { email }),
+  };
+}
+
+/** Reason why a member cannot be changed by somebody with fewer permissions. */
+const OVER_ME = "The member has more permissions than you. ";
+
+/**
+ * Checks that the caller has every permission of a role that is assigned or taken away. Exception: people with a predefined role can do
+ * it with all predefined roles but `owner`.
+ *
+ * @param reason see `requirePermission`
+ * @throws GatewayError FORBIDDEN
+ */
+function requireGrant({ name, permissions }: RoleGrant, { membership }: Call, reason = ""): void {
+  if (isPredefined(name) && membership.key === null && isPredefined(membership.member.grant.name)) return;
+  for (const permission of permissions) requirePermission(membership, permission, reason);
+}
+
+/** Rejects changes of owners by others, and by API keys that lack a permission of their owner. */
+function refuseOwnersToAdmins({ membership }: Call, role: string | null, existing?: MemberRow): void {
+  if (mayManageOwners(membership)) return;
+  if (role === "owner" || existing?.role === "owner")
+    throw new GatewayError("FORBIDDEN", "Only an owner can add, demote or remove an owner.");
+}
+
+function lastOwner(): GatewayError {
+  return new GatewayError("LAST_OWNER", "A tenant must have at least one owner. Make another member an owner first.");
+}

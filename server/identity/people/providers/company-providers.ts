@@ -1,0 +1,98 @@
+import type { MailDomains } from "../../../core/platform/mail-domains.ts";
+import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { CompanyProvider, CompanyProviders as Found, SignedInPerson } from "../../provider/protocol.ts";
+import type { AutoJoin } from "../invitations/auto-join.ts";
+import type { ProviderStore, StoredProvider } from "./provider-store.ts";
+
+export interface CompanyProvidersOptions {
+  readonly store: ProviderStore;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants" | "storedTenants" | "isActive">;
+  readonly domains: Pick<MailDomains, "confirmedDomains">;
+  readonly autoJoin: Pick<AutoJoin, "join">;
+  /** Logs a failure that is not reported to any client. */
+  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+}
+
+/** Returns the ID of a provider among those of all tenants. Tenants may contain dots, names do not. */
+export function providerId(tenantId: string, name: string): string {
+  return `${tenantId}.${name}`;
+}
+
+/** Sign-in providers of all tenants, and the people who come from them. */
+export class CompanyProviders {
+  readonly #options: CompanyProvidersOptions;
+  /** Providers by tenant, as far as they were read. */
+  readonly #known = new Map<string, Promise<readonly StoredProvider[]>>();
+
+  constructor(options: CompanyProvidersOptions) {
+    this.#options = options;
+  }
+
+  /** Reads the providers of a tenant again, with the next use. */
+  changed(tenantId: string): void {
+    this.#known.delete(tenantId);
+  }
+
+  /** Returns the providers of all tenants, with their secrets. */
+  async all(): Promise<Found> {
+    const { sessions } = this.#options;
+    const tenants = await sessions.storedTenants();
+    // The links of accounts to the providers of a suspended tenant are kept.
+    const unreadable = tenants.filter((tenantId) => !sessions.isActive(tenantId));
+    const providers = await Promise.all(
+      tenants
+        .filter((tenantId) => sessions.isActive(tenantId))
+        .map((tenantId) =>
+          this.#ofTenant(tenantId).catch((error: unknown) => {
+            this.#options.warn(tenantId, "", "failed to read the sign-in providers", error);
+            unreadable.push(tenantId);
+            return [];
+          }),
+        ),
+    );
+    // On a gateway of several companies, the sign-in page must not name its customers.
+    const offered = tenants.length === 1 ? providers.flat().map(({ id }) => id) : [];
+    return { providers: providers.flat(), unreadable, offered };
+  }
+
+  /**
+   * Lets a person in who has signed in at a provider. Whoever signs in for the first time becomes a member, if the provider has a role for
+   * them. Returns the provider's tenant; null if the provider is gone.
+   */
+  async enter({ provider, userId, email }: SignedInPerson): Promise<string | null> {
+    const end = (provider ?? "").lastIndexOf(".");
+    const tenantId = provider?.slice(0, end) ?? "";
+    if (!(await this.#options.sessions.tenants()).includes(tenantId)) return null;
+    const found = (await this.#read(tenantId)).find(({ name }) => providerId(tenantId, name) === provider);
+    if (found === undefined) return null;
+    if (found.role !== null) await this.#options.autoJoin.join(tenantId, found.role, { userId, email });
+    return tenantId;
+  }
+
+  async #ofTenant(tenantId: string): Promise<CompanyProvider[]> {
+    const providers = await this.#read(tenantId);
+    if (providers.length === 0) return [];
+    const domains = await this.#options.domains.confirmedDomains(tenantId);
+    return Promise.all(providers.map((provider) => this.#withSecret(tenantId, provider, domains)));
+  }
+
+  async #withSecret(tenantId: string, provider: StoredProvider, domains: readonly string[]): Promise<CompanyProvider> {
+    const { store, warn } = this.#options;
+    const { name, company, issuer, clientId, endpoints } = provider;
+    const clientSecret = await store.secretOf(tenantId, provider).catch((error: unknown) => {
+      warn(tenantId, "", "failed to decrypt the secret of a sign-in provider", error);
+      return null;
+    });
+    return { id: providerId(tenantId, name), tenantId, company, issuer, clientId, clientSecret, endpoints, domains };
+  }
+
+  #read(tenantId: string): Promise<readonly StoredProvider[]> {
+    const known = this.#known.get(tenantId);
+    if (known !== undefined) return known;
+    const { sessions, store } = this.#options;
+    const reading = sessions.openTenant(tenantId).then(() => store.list(tenantId));
+    this.#known.set(tenantId, reading);
+    reading.catch(() => this.changed(tenantId));
+    return reading;
+  }
+}

@@ -1,0 +1,123 @@
+import type * as rest from "../../../../generated/gateway/operations.ts";
+import type { SignInProvider } from "../../../../generated/gateway/types.ts";
+import type { MailDomains } from "../../../core/platform/mail-domains.ts";
+import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
+import type { Call } from "../../../core/request/call.ts";
+import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
+import { checkIfMatch, etagOf } from "../../../core/request/etag.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { paginate } from "../../../core/request/paging.ts";
+import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { AUTH_PATH } from "../../provider/protocol.ts";
+import type { RoleStore } from "../roles/role-store.ts";
+import { providerId } from "./company-providers.ts";
+import { checkProvider } from "./provider-check.ts";
+import type { ProviderStore, StoredProvider } from "./provider-store.ts";
+
+export interface SignInProvidersOptions {
+  readonly store: ProviderStore;
+  readonly roles: Pick<RoleStore, "grant">;
+  readonly domains: Pick<MailDomains, "confirmedDomains">;
+  /** Private networks in which providers may be; null if people have no accounts at the gateway. */
+  readonly networks: readonly string[] | null;
+  /** Called after the providers of a tenant have changed. */
+  readonly onChange: (tenantId: string) => void;
+}
+
+/** REST endpoints of sign-in providers. */
+export class SignInProvidersOperations implements rest.SignInProvidersOperations<Call> {
+  readonly #options: SignInProvidersOptions;
+  /** Runs changes of the providers of a tenant one after the other. */
+  readonly #changes: Queue;
+
+  constructor(options: SignInProvidersOptions, changes: Queue) {
+    this.#options = options;
+    this.#changes = changes;
+  }
+
+  async list({ limit, cursor }: rest.SignInProvidersListInput, call: Call) {
+    const { tenantId } = call.membership;
+    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+    const rows = await this.#options.store.list(tenantId);
+    const { items, nextCursor } = paginate(rows.slice(offset), limit, () => encodeCursor([offset + limit]));
+    return { status: 200, body: { items: await Promise.all(items.map((row) => this.#view(row, call))), nextCursor } } as const;
+  }
+
+  async read({ name }: rest.SignInProvidersReadInput, call: Call) {
+    return this.#versioned(await this.#find(name, call), call);
+  }
+
+  async write({ name, ifMatch, body }: rest.SignInProvidersWriteInput, call: Call): Promise<rest.SignInProvidersWriteResult> {
+    const { store, networks, onChange } = this.#options;
+    const { tenantId } = call.membership;
+    if (networks === null) throw new GatewayError("CONFLICT", "People have no accounts at this gateway. They sign in at its token issuer.");
+    return this.#changes.run(tenantId, async () => {
+      const existing = await store.read(tenantId, name);
+      if (existing === null && ifMatch !== undefined) throw new GatewayError("VERSION_CONFLICT", "The sign-in provider no longer exists.");
+      checkIfMatch(ifMatch, etagOf(existing?.version ?? 0), "The sign-in provider");
+      const { company = name, issuer, clientId, role = null } = body;
+      if (role !== null) await this.#checkRole(role, call);
+      const isSameClient = existing?.issuer === issuer && existing.clientId === clientId;
+      const clientSecret = body.clientSecret ?? (isSameClient ? await this.#storedSecret(tenantId, existing) : null);
+      if (clientSecret === null) throw invalidField("/clientSecret", "is required for a new issuer or client ID");
+      const redirectUrl = redirectUrlOf(name, call);
+      const endpoints = await checkProvider({ issuer, clientId, clientSecret, redirectUrl }, networks);
+      await store.write(tenantId, { name, company, issuer, clientId, role, endpoints }, clientSecret, existing, call.origin);
+      onChange(tenantId);
+      const written = await this.#versioned(await this.#find(name, call), call);
+      if (existing !== null) return written;
+      return { status: 201, headers: { ...written.headers, location: `/api/v1/sign-in-providers/${name}` }, body: written.body } as const;
+    });
+  }
+
+  async delete({ name, ifMatch }: rest.SignInProvidersDeleteInput, call: Call) {
+    const { store, onChange } = this.#options;
+    const { tenantId } = call.membership;
+    return this.#changes.run(tenantId, async () => {
+      const provider = await this.#find(name, call);
+      checkIfMatch(ifMatch, etagOf(provider.version), "The sign-in provider");
+      await store.delete(tenantId, provider, call.origin);
+      onChange(tenantId);
+      return { status: 204 } as const;
+    });
+  }
+
+  /** Returns the secret of a provider; null if its key is lost. */
+  async #storedSecret(tenantId: string, provider: StoredProvider): Promise<string | null> {
+    try {
+      return await this.#options.store.secretOf(tenantId, provider);
+    } catch (error) {
+      if (error instanceof SealedSecretError) return null;
+      throw error;
+    }
+  }
+
+  /** Checks that the caller could give the role to a member. */
+  async #checkRole(role: string, { membership }: Call): Promise<void> {
+    const grant = await this.#options.roles.grant(membership.tenantId, role);
+    if (grant === null) throw invalidField("/role", "must be a role of the tenant");
+    for (const permission of grant.permissions) requirePermission(membership, permission);
+    if (role === "owner" && !mayManageOwners(membership)) throw new GatewayError("FORBIDDEN", "Only an owner can make others owners.");
+  }
+
+  async #find(name: string, { membership }: Call): Promise<StoredProvider> {
+    const provider = await this.#options.store.read(membership.tenantId, name);
+    if (provider === null) throw new GatewayError("NOT_FOUND", "The sign-in provider does not exist.");
+    return provider;
+  }
+
+  async #versioned(provider: StoredProvider, call: Call) {
+    return { status: 200, headers: { etag: etagOf(provider.version) }, body: await this.#view(provider, call) } as const;
+  }
+
+  async #view({ name, company, issuer, clientId, role }: StoredProvider, call: Call): Promise<SignInProvider> {
+    const domains = [...(await this.#options.domains.confirmedDomains(call.membership.tenantId))];
+    const redirectUrl = redirectUrlOf(name, call);
+    return { name, company, issuer, clientId, ...(role === null ? {} : { role }), domains, redirectUrl };
+  }
+}
+
+function redirectUrlOf(name: string, { http, membership }: Call): string {
+  return `${http.gatewayUrl}${AUTH_PATH}/sso/callback/${providerId(membership.tenantId, name)}`;
+}

@@ -1,0 +1,252 @@
+import type { BetterAuthPlugin, GenericEndpointContext, Session, User } from "better-auth";
+import { APIError, createAuthEndpoint, getSessionFromCtx } from "better-auth/api";
+import { type JwtOptions, signJWT } from "better-auth/plugins";
+import { z } from "zod";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Companies } from "./companies.ts";
+import type { IdentityDatabase } from "./database.ts";
+import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
+import type { CompanyProvider, SignedInPerson } from "./protocol.ts";
+import { TOKEN_LIFETIME_S } from "./protocol.ts";
+import type { RefreshTokens } from "./refresh-tokens.ts";
+
+export interface EndpointsOptions {
+  readonly gateway: GatewayLink;
+  readonly database: IdentityDatabase;
+  readonly refreshTokens: RefreshTokens;
+  readonly companies: Companies;
+  readonly signing: JwtOptions;
+}
+
+interface StoredSession extends Session {
+  readonly mfa?: boolean;
+  /** Provider at which the session began. */
+  readonly provider?: string | null;
+}
+
+/** A person who has signed in. */
+interface SignedIn {
+  readonly user: User & { readonly twoFactorEnabled?: boolean };
+  readonly session: StoredSession;
+}
+
+/** Endpoints that would turn an old session into a new one. */
+const NEEDS_RECENT_SIGN_IN = new Set(["/device/approve", "/passkey/generate-register-options"]);
+/**
+ * Endpoints that would give access to all tenants of a person. A session that began at a company's provider opens only the company's
+ * tenant, so it cannot use them.
+ */
+const NEEDS_OWN_SIGN_IN =
+  /^\/(change-password|two-factor\/(enable|disable|generate-backup-codes)|passkey\/(generate-register|verify-registration|delete|update).*)$/;
+
+/** Endpoints that add something to an account which a reset by email does not remove. */
+const ADDS_FACTOR = new Set(["/two-factor/enable", "/passkey/generate-register-options"]);
+
+const INVITATION_COOKIE = "invitation";
+const INVITATION_S = 3600;
+const tokenRequest = z.object({ tenantId: z.string().max(64), refreshToken: z.string().max(200).optional() });
+const tenantsRequest = z.object({ refreshToken: z.string().max(200).optional() });
+/** Without a field, the caller's own session ends. */
+const endRequest = z.object({
+  id: z.string().max(100).optional(),
+  others: z.literal(true).optional(),
+  refreshToken: z.string().max(200).optional(),
+});
+const invitationRequest = z.object({ token: z.string().min(1).max(500) });
+
+/** The gateway's own endpoints: access tokens, sessions, and joining a tenant by invitation. */
+export function endpoints({ gateway, database, refreshTokens, companies, signing }: EndpointsOptions) {
+  /** Ends a session. The trigger of the database tells the gateway. */
+  const end = (sessionId: string) => database.endSession("id", sessionId);
+
+  /** Finds the caller by refresh token, else by cookie. */
+  const callerOf = async (context: GenericEndpointContext, refreshToken?: string): Promise<SignedIn> => {
+    if (refreshToken === undefined) return signedIn(context);
+    const owner = await refreshTokens.ownerOf(refreshToken, Date.now());
+    if (owner === null) throw notSignedIn();
+    if (owner.isReused) {
+      await end(owner.sessionId);
+      throw new APIError("UNAUTHORIZED", {
+        code: "REFRESH_REUSED",
+        message: "The refresh token was used before, so this session was ended. Sign in again.",
+      });
+    }
+    const where = [{ field: "id", value: owner.sessionId }];
+    const session = await context.context.adapter.findOne<Session>({ model: "session", where });
+    const user = session === null ? null : await context.context.internalAdapter.findUserById(session.userId);
+    if (session === null || user === null || new Date(session.expiresAt).getTime() < Date.now()) throw notSignedIn();
+    return { session, user };
+  };
+
+  return {
+    id: "diminuendo",
+    endpoints: {
+      accessToken: createAuthEndpoint("/access-token", { method: "POST", body: tokenRequest }, async (context) => {
+        const { tenantId, refreshToken } = context.body;
+        const { user, session } = await callerOf(context, refreshToken);
+        // A provider must not redirect the email of other tenants than its own.
+        const storesAddress = Boolean(session.provider) || (await database.isAddressAccepted(user.id));
+        const role = await asked(() => gateway.ask("membership", { ...personOf({ user, session }), tenantId, storesAddress }));
+        if (role === null) throw new APIError("FORBIDDEN", { code: "NOT_A_MEMBER", message: "You are not a member of this tenant." });
+        // A token that was not given must not use up the refresh token.
+        const next = refreshToken === undefined ? null : await refreshTokens.replace(refreshToken, Date.now());
+        const accessToken = await signJWT(context, { options: signing, payload: claimsOf({ user, session }, tenantId) });
+        return context.json({ accessToken, expiresIn: TOKEN_LIFETIME_S, ...(next === null ? {} : { refreshToken: next }) });
+      }),
+      tenants: createAuthEndpoint("/tenants", { method: "POST", body: tenantsRequest }, async (context) => {
+        const person = personOf(await callerOf(context, context.body.refreshToken));
+        return context.json({ tenants: await asked(() => gateway.ask("tenants", person)) });
+      }),
+      sessions: createAuthEndpoint("/sessions", { method: "GET" }, async (context) => {
+        const { user, session: current } = await signedIn(context);
+        const sessions = visible(await context.context.internalAdapter.listSessions(user.id), current);
+        return context.json({ sessions: sessions.map((session) => described(session, current.id)) });
+      }),
+      endSessions: createAuthEndpoint("/sessions/end", { method: "POST", body: endRequest }, async (context) => {
+        const { id, others, refreshToken } = context.body;
+        const { user, session: current } = await callerOf(context, refreshToken);
+        const sessions = visible(await context.context.internalAdapter.listSessions(user.id), current);
+        const ending = sessions.filter((session) => (others ? session.id !== current.id : session.id === (id ?? current.id)));
+        for (const session of ending) await end(session.id);
+        return context.json({ ended: ending.length });
+      }),
+      invitation: createAuthEndpoint("/invitation", { method: "POST", body: invitationRequest }, async (context) => {
+        const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE, { maxAge: INVITATION_S });
+        if (!(await asked(() => gateway.ask("may-join", { email: null, invitation: context.body.token })))) throw invalidInvitation();
+        await context.setSignedCookie(name, context.body.token, context.context.secret, attributes);
+        return context.json({ success: true });
+      }),
+      accept: createAuthEndpoint("/accept", { method: "POST", body: z.object({}) }, async (context) => {
+        const { user, session } = await signedIn(context);
+        const invitation = await invitationOf(context);
+        const company = session.provider ? companies.find(session.provider) : undefined;
+        // The token of an invitation begins with its tenant.
+        if (session.provider && !invitation?.startsWith(`${company?.tenantId}.`)) throw ownSignInRequired();
+        const question = { userId: user.id, email: user.email, invitation: invitation ?? "" };
+        const joined = invitation === null ? null : await asked(() => gateway.ask("accept", question));
+        if (joined === null) throw invalidInvitation();
+        const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE);
+        context.setCookie(name, "", { ...attributes, maxAge: 0 });
+        return context.json(joined);
+      }),
+      offeredProviders: createAuthEndpoint("/providers", { method: "GET" }, async (context) => {
+        const { providers, offered } = await asked(() => gateway.ask("companies", {}));
+        const shown = providers.filter(({ id }) => offered.includes(id)).map(shownProvider);
+        return context.json({ providers: shown, hasOthers: shown.length < providers.length });
+      }),
+      linkedProviders: createAuthEndpoint("/providers/linked", { method: "GET" }, async (context) => {
+        const { user } = await signedIn(context);
+        return context.json({ providers: (await companies.ofPerson(user.id)).map(shownProvider) });
+      }),
+    },
+  } satisfies BetterAuthPlugin;
+}
+
+function shownProvider({ id, tenantId, company }: CompanyProvider) {
+  return { id, tenantId, company };
+}
+
+/** Whether a person without an account may create one: with a valid invitation for this address. */
+export async function mayJoin(gateway: GatewayLink, context: GenericEndpointContext, email: string): Promise<boolean> {
+  const invitation = await invitationOf(context);
+  return invitation !== null && (await asked(() => gateway.ask("may-join", { email, invitation })));
+}
+
+/**
+ * Checks that the sign-in of a session is recent if the endpoint requires it, and that the person used their second factor. Also checks
+ * that the person signed in at the gateway if the endpoint requires that.
+ *
+ * @throws APIError 403
+ */
+export async function checkSignIn(context: GenericEndpointContext, companies: Companies): Promise<void> {
+  const { path, body } = context;
+  if (NEEDS_OWN_SIGN_IN.test(path) && (await signedIn(context)).session.provider) throw ownSignInRequired();
+  if (!NEEDS_RECENT_SIGN_IN.has(path)) return;
+  const { user, session } = await signedIn(context);
+  if (path === "/device/approve") await companies.noteApproval(String(body?.userCode), user.id, session.provider ?? null);
+  const age = Date.now() - new Date(session.createdAt).getTime();
+  if (age <= LIMITS.stepUpTime && (session.mfa || user.twoFactorEnabled !== true)) return;
+  throw new APIError("FORBIDDEN", { code: "STEP_UP_REQUIRED", message: "Your last sign-in was too long ago. Sign in again." });
+}
+
+/**
+ * Checks that the address is confirmed before a passkey or codes are added. Where everybody can sign up, a stranger could otherwise keep
+ * the account of an address from its owner.
+ *
+ * @throws APIError 403
+ */
+export async function checkAddressConfirmed(context: GenericEndpointContext): Promise<void> {
+  if (!ADDS_FACTOR.has(context.path)) return;
+  const { user } = await signedIn(context);
+  if (user.emailVerified) return;
+  throw new APIError("FORBIDDEN", {
+    code: "EMAIL_NOT_VERIFIED",
+    message: "Your email address is not confirmed. Open the link that was sent to it, and try again.",
+  });
+}
+
+async function invitationOf(context: GenericEndpointContext): Promise<string | null> {
+  const { name } = context.context.createAuthCookie(INVITATION_COOKIE);
+  return (await context.getSignedCookie(name, context.context.secret)) || null;
+}
+
+/** Asks the gateway. @throws APIError 503 if it does not answer */
+async function asked<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+  try {
+    return await ask();
+  } catch (error) {
+    if (!(error instanceof NoAnswerError)) throw error;
+    throw new APIError("SERVICE_UNAVAILABLE", { code: "UNAVAILABLE", message: "The gateway is busy. Retry later." });
+  }
+}
+
+async function signedIn(context: GenericEndpointContext): Promise<SignedIn> {
+  const found = await getSessionFromCtx(context);
+  if (!found) throw notSignedIn();
+  return found as SignedIn;
+}
+
+function personOf({ user, session }: SignedIn): SignedInPerson {
+  return { userId: user.id, email: user.email, isVerified: user.emailVerified, provider: session.provider ?? null };
+}
+
+/** Returns the sessions that a session may see and end: at a company's provider, only others that began there. */
+function visible(sessions: readonly StoredSession[], { provider }: StoredSession): readonly StoredSession[] {
+  return provider ? sessions.filter((session) => session.provider === provider) : sessions;
+}
+
+function claimsOf({ user, session }: SignedIn, tenantId: string): Record<string, unknown> {
+  return {
+    iat: Math.floor(Date.now() / 1000),
+    sub: user.id,
+    email: user.email,
+    tenant_id: tenantId,
+    sid: session.id,
+    auth_time: Math.floor(new Date(session.createdAt).getTime() / 1000),
+    amr: session.mfa ? ["mfa"] : ["pwd"],
+    has_mfa: user.twoFactorEnabled === true,
+    ...(session.provider ? { at_company: true } : {}),
+  };
+}
+
+function described({ id, createdAt, updatedAt, ipAddress, userAgent }: Session, currentId: string) {
+  return { id, createdAt, updatedAt, address: ipAddress ?? "", userAgent: userAgent ?? "", isCurrent: id === currentId };
+}
+
+function notSignedIn(): APIError {
+  return new APIError("UNAUTHORIZED", { code: "NOT_SIGNED_IN", message: "You are not signed in." });
+}
+
+function ownSignInRequired(): APIError {
+  return new APIError("FORBIDDEN", {
+    code: "OWN_SIGN_IN_REQUIRED",
+    message: "You have signed in at your company. Sign in with a password or a passkey for this.",
+  });
+}
+
+function invalidInvitation(): APIError {
+  return new APIError("FORBIDDEN", {
+    code: "INVITATION_INVALID",
+    message: "The invitation is not valid any more, or is for another address. Ask for a new one.",
+  });
+}

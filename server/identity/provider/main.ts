@@ -1,0 +1,172 @@
+import { once } from "node:events";
+import { chmodSync, mkdirSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { getMigrations } from "better-auth/db/migration";
+import { restrictedFetch } from "../../core/security/restricted-fetch.ts";
+import { createAuth } from "./auth.ts";
+import { Companies, isCompanySignIn } from "./companies.ts";
+import { IdentityDatabase } from "./database.ts";
+import { GatewayLink } from "./gateway-link.ts";
+import { httpHandler } from "./http-handler.ts";
+import type { IdentitySettings, ToIdentity } from "./protocol.ts";
+import { type CountShared, RateLimits } from "./rate-limits.ts";
+import { RefreshTokens } from "./refresh-tokens.ts";
+import { readSecrets, SECRETS_FILE } from "./secrets.ts";
+import { SignInEvents } from "./sign-in-events.ts";
+import type { AccountStore } from "./store/account-store.ts";
+import { DATABASE_FILE } from "./store/sqlite-accounts.ts";
+import { SqliteStore } from "./store/sqlite-store.ts";
+
+const SWEEP_MS = 600_000;
+const RETRY_MS = 5000;
+/** Interval at which a process of a cluster reports what another one has left, or an operator has changed, in ms. */
+const REPORT_MS = 1000;
+const LOOPBACK = "127.0.0.1";
+
+// Nobody else on this machine may read the accounts and their secrets.
+process.umask(0o077);
+process.report.excludeEnv = true;
+
+const gateway = new GatewayLink();
+// The process ends with the gateway, even if that is killed.
+process.on("disconnect", () => process.exit(0));
+process.on("message", (message: ToIdentity) => {
+  if (message.type === "start") void startAtLast(message);
+});
+
+/** Starts, and tries again as long as it fails: the disk may have room later, or somebody restores a file. */
+async function startAtLast(settings: IdentitySettings): Promise<void> {
+  for (;;) {
+    try {
+      await start(settings);
+      return;
+    } catch (error) {
+      gateway.tell({ type: "failed", reason: (error as Error).message });
+    }
+    await delay(RETRY_MS);
+  }
+}
+
+async function start(settings: IdentitySettings): Promise<void> {
+  const { folder, databaseUrl } = settings;
+  mkdirSync(folder, { recursive: true });
+  closeToOthers(folder);
+  const store =
+    databaseUrl === null
+      ? new SqliteStore(join(folder, DATABASE_FILE))
+      : new (await import("./store/postgres-store.ts")).PostgresStore(databaseUrl);
+  try {
+    await serve(settings, await store.starting((isNew) => setUp(settings, store, isNew)));
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
+}
+
+/** Creates the secrets, the tables and the first signing key, as far as they do not exist. */
+async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boolean) {
+  const secrets = readSecrets(join(settings.folder, SECRETS_FILE), isNew);
+  const database = new IdentityDatabase(store);
+  const refreshTokens = new RefreshTokens(store);
+  const events = new SignInEvents(store, gateway, onError);
+  // The library has no option for the requests that it sends to the providers of companies. Nothing else in this process uses `fetch`.
+  globalThis.fetch = restrictedFetch(settings.providerNetworks);
+  const companies = new Companies(store, gateway, settings.providerNetworks);
+  const countShared: CountShared = (counting) =>
+    gateway.ask("count", counting).catch((error: unknown) => {
+      onError(error);
+      return null;
+    });
+  const limits = new RateLimits(Date.now, store.isShared ? countShared : undefined);
+  const auth = createAuth({ settings, secrets, database, refreshTokens, companies, events, limits, gateway, onProblem: log });
+  const { runMigrations, compileMigrations } = await getMigrations(auth.options);
+  store.beforeMigration((await auth.$context).version, await compileMigrations());
+  await runMigrations();
+  await store.finish();
+  await database.sweep(Date.now());
+  await auth.api.signJWT({ body: { payload: {} } }).catch((error: Error) => {
+    throw new Error(
+      `The signing key cannot be decrypted with secrets.json. Restore the file from the backup of the database. ${error.message}`,
+    );
+  });
+  return { auth, database, events, companies, limits };
+}
+
+async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<ReturnType<typeof setUp>>): Promise<void> {
+  const { auth, database, events, companies, limits } = parts;
+  const { store } = database;
+  const report = reporter(store, events);
+  const refreshCompanies = () => companies.refresh().then(report, onError);
+  const handle = async (request: Request) => {
+    // An operator may have confirmed or removed a mail domain.
+    if (isCompanySignIn(request)) await companies.refresh();
+    return limits.reported(() => auth.handler(request));
+  };
+  const ended = await database.recentlyEnded(Date.now());
+  const server = createServer(httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));
+  await once(server.listen({ host: LOOPBACK, port: 0 }), "listening");
+  server.on("error", onError);
+  gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended });
+  events.send();
+  gateway.onCompaniesChanged = refreshCompanies;
+  gateway.onErase = (tenantId, userIds) => {
+    const erasing = companies
+      .refresh()
+      .then(() => database.erase(tenantId, userIds))
+      .finally(report);
+    erasing.then(
+      () => gateway.tell({ type: "erased", failure: null }),
+      (error: Error) => gateway.tell({ type: "erased", failure: error.message }),
+    );
+  };
+  await refreshCompanies();
+  // The disk may be full.
+  setInterval(() => database.sweep(Date.now()).catch(onError), SWEEP_MS).unref();
+  if (store.isShared) void repeat(report, REPORT_MS);
+}
+
+/** Returns a function that reports ended sessions and events to the gateway. It never rejects: the next call reports what is left. */
+function reporter(store: AccountStore, events: SignInEvents): () => Promise<void> {
+  let isFailing = false;
+  return async () => {
+    try {
+      await store.announceEnded(async (sessionIds) => {
+        gateway.tell({ type: "ended", sessionIds });
+        if (store.isShared) await gateway.ask("announce", { sessionIds });
+      });
+      isFailing = false;
+      events.send();
+    } catch (error) {
+      if (!isFailing) onError(error);
+      isFailing = true;
+    }
+  };
+}
+
+async function repeat(task: () => Promise<void>, pauseMs: number): Promise<void> {
+  for (;;) {
+    await delay(pauseMs, undefined, { ref: false });
+    await task();
+  }
+}
+
+/** Takes the folder away from other users, for instance after it was copied from a backup. */
+function closeToOthers(folder: string): void {
+  try {
+    chmodSync(folder, 0o700);
+  } catch (error) {
+    log("warn", `Other users may be able to read the accounts: ${(error as Error).message}`);
+  }
+}
+
+function onError(error: unknown): void {
+  log("error", String((error as Error).stack));
+}
+
+/** Writes a line that the gateway takes over into its log. */
+function log(level: string, msg: string): void {
+  process.stderr.write(`${JSON.stringify({ level, msg })}\n`);
+}

@@ -1,0 +1,87 @@
+import { existsSync } from "node:fs";
+import { glob, readdir, readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { PATHS } from "../../../generated/gateway/paths.ts";
+import manifest from "../../../package.json" with { type: "json" };
+import { startTestGateway } from "../fixtures/test-gateway.ts";
+import { ROOT } from "./page.ts";
+
+/** Folders with generated, installed or recorded files. */
+const EXCLUDED = /(?:^|\/)(?:node_modules|generated|dist|released|examples|traces|data|\.\w+)(?:\/|$)/;
+/** Sources of the repository that pages name in backticks. */
+const SOURCE = /`((?:server|concordance|clients|conformance|spec|scripts|packages|docs)\/[\w./*-]+)`/g;
+/** Created by the steps that the manual describes. */
+const CREATED = new Set(["spec/examples/CountFiles/", "scripts/compatibility/released/NAME"]);
+
+const files: string[] = [];
+for await (const path of glob("**/*.{md,test.ts,long-test.ts}", { cwd: ROOT, exclude: (name) => EXCLUDED.test(name) })) files.push(path);
+const texts = files.filter((path) => path.endsWith(".md")).map(async (path) => [path, await readFile(join(ROOT, path), "utf8")] as const);
+const pages = new Map(await Promise.all(texts));
+
+/** The anchors that GitHub gives to the headings of a page. */
+function anchorsOf(text: string): string[] {
+  const headings = text.replaceAll(/^```[\s\S]*?^```/gm, "").matchAll(/^#+ (.*)$/gm);
+  return [...headings].map(([, heading = ""]) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, "")
+      .replaceAll(" ", "-"),
+  );
+}
+
+/** Whether a link leads to a file, and to a heading if it names one. */
+async function isValid(link: string, page: string): Promise<boolean> {
+  const [target = "", anchor] = link.split("#");
+  const path = target === "" ? page : join(dirname(page), target);
+  if (!existsSync(join(ROOT, path))) return false;
+  return anchor === undefined || anchorsOf(await readFile(join(ROOT, path), "utf8")).includes(anchor);
+}
+
+test("every link of every page leads to a file and a heading", async () => {
+  expect(pages.size).toBeGreaterThan(20);
+  const broken: string[] = [];
+  for (const [page, text] of pages) {
+    for (const [, link = ""] of text.matchAll(/\]\(([^)\s]+)\)/g)) {
+      if (!/^https?:/.test(link) && !(await isValid(link, page))) broken.push(`${page}: ${link}`);
+    }
+  }
+  expect(broken).toEqual([]);
+});
+
+const manual = [...pages].filter(([page]) => /^(?:docs\/.*|README|CONTRIBUTING)(?:\.md)?$/.test(page));
+
+test("every script, test file and source that the manual names exists", async () => {
+  const missing: string[] = [];
+  const scripts = new Set(Object.keys(manifest.scripts));
+  for (const [page, text] of manual) {
+    for (const [, script = ""] of text.matchAll(/npm run ([\w:]+)/g)) if (!scripts.has(script)) missing.push(`${page}: npm run ${script}`);
+    const filters = [...text.matchAll(/npx vitest run ([^`\n]+?)(?= {2}|[`\n])/g)].flatMap(([, names = ""]) => names.split(" "));
+    for (const filter of filters)
+      if (!files.some((path) => /\.(long-)?test\.ts$/.test(path) && path.includes(filter)))
+        missing.push(`${page}: npx vitest run ${filter}`);
+    for (const [, path = ""] of text.matchAll(SOURCE)) if (!(await exists(path))) missing.push(`${page}: ${path}`);
+  }
+  expect(missing).toEqual([]);
+});
+
+test("the architecture page lists every folder of the gateway", async () => {
+  const folders = (await readdir(join(ROOT, "server"), { withFileTypes: true })).filter((entry) => entry.isDirectory());
+  for (const { name } of folders) expect(pages.get("docs/architecture.md")).toContain(`\`${name}/\``);
+});
+
+async function exists(path: string): Promise<boolean> {
+  if (CREATED.has(path) || existsSync(join(ROOT, path))) return true;
+  for await (const _found of glob(path, { cwd: ROOT })) return true;
+  return false;
+}
+
+test("every address of the gateway that the manual names responds", async () => {
+  const { url } = await startTestGateway();
+  const named = manual.flatMap(([, text]) => [
+    ...text.matchAll(/\(http:\/\/127\.0\.0\.1:8080(\/[\w./-]*)\)|`(\/(?:health|ready|metrics|docs|api\/v1)[\w./-]*)`/g),
+  ]);
+  const paths = new Set(named.map(([, linked, quoted]) => linked ?? quoted ?? "").filter((path) => path !== "/api/v1"));
+  expect([...paths]).toEqual(expect.arrayContaining(["/docs", "/docs/rest", PATHS["Operations.health"], "/ready", "/metrics"]));
+  for (const path of paths) expect([path, (await fetch(url + path)).status]).toEqual([path, 200]);
+});

@@ -1,0 +1,64 @@
+import type { CallId } from "../../../generated/runtime/rpc.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { parseJson } from "../pipeline/decode.ts";
+
+/** A JSON-RPC 2.0 message from a client. */
+export type RpcMessage =
+  | { readonly kind: "request"; readonly id: CallId; readonly method: string; readonly params: Params }
+  | { readonly kind: "notification"; readonly method: string; readonly params: Params }
+  | { readonly kind: "response"; readonly id: CallId; readonly outcome: RpcOutcome }
+  /** An invalid message. `id` is null if it cannot be determined. */
+  | { readonly kind: "refused"; readonly id: CallId; readonly refusal: GatewayError };
+
+export type RpcRequest = Extract<RpcMessage, { kind: "request" }>;
+
+/** Parameters by name. */
+export type Params = Record<string, unknown>;
+
+/** Response to a request of the gateway. */
+export type RpcOutcome = { readonly result: unknown } | { readonly error: RpcFailure };
+
+/** Error returned by a client. */
+export interface RpcFailure {
+  readonly code: number;
+  readonly message: string;
+}
+
+/** Maximum length of an ID, in UTF-16 units. */
+const ID_LENGTH = 1024;
+
+/** Parses a JSON-RPC message. Pure. */
+export function readRpcMessage(frame: Buffer): RpcMessage {
+  const value = parseJson(frame);
+  if (value instanceof GatewayError) return { kind: "refused", id: null, refusal: value };
+  if (Array.isArray(value)) return refused(null, "Batches are not supported. Send one message at a time.");
+  if (!isRecord(value)) return refused(null, "The message must be a JSON object.");
+  const { jsonrpc, id, method } = value;
+  if (id !== undefined && !isCallId(id)) return refused(null, "The id must be a string, an integer or null.");
+  if (jsonrpc !== "2.0") return refused(id ?? null, 'The member jsonrpc must be "2.0".');
+  if (method === undefined && ("result" in value || "error" in value)) return responseOf(value, id);
+  if (typeof method !== "string") return refused(id ?? null, "The method must be a string.");
+  const params = value["params"] ?? {};
+  if (!isRecord(params)) return refused(id ?? null, "The parameters must be an object.");
+  return id === undefined ? { kind: "notification", method, params } : { kind: "request", id, method, params };
+}
+
+function responseOf(value: Record<string, unknown>, id: CallId | undefined): RpcMessage {
+  if (id === undefined) return refused(null, "A response must have the ID of its request.");
+  if ("result" in value === "error" in value) return refused(id, "A response must have either a result or an error.");
+  if (!("error" in value)) return { kind: "response", id, outcome: { result: value["result"] } };
+  const error = isRecord(value["error"]) ? value["error"] : {};
+  const { code, message } = error;
+  const failure = { code: typeof code === "number" ? code : 0, message: typeof message === "string" ? message : "" };
+  return { kind: "response", id, outcome: { error: failure } };
+}
+
+function refused(id: CallId, message: string): RpcMessage {
+  return { kind: "refused", id, refusal: new GatewayError("INVALID_REQUEST", message) };
+}
+
+function isCallId(id: unknown): id is CallId {
+  if (typeof id === "string") return id.length <= ID_LENGTH;
+  return id === null || Number.isSafeInteger(id);
+}

@@ -1,0 +1,47 @@
+import type { ContentBlock } from "@agentclientprotocol/sdk";
+import type { Media } from "../../../../generated/gateway/types.ts";
+import { fileUriBelow } from "./client-folder.ts";
+
+/** URI of embedded files without one. */
+const NO_PLACE = "attachment:///file";
+
+/**
+ * Converts a text of the log to a content block. If the text describes media, the block contains the media.
+ *
+ * @param cwd absolute path of the client's folder
+ */
+export function contentBlock(text: string, media: Media | undefined, cwd: string): ContentBlock {
+  if (media === undefined) return { type: "text", text };
+  const place = media.path === undefined ? media.url : fileUriBelow(cwd, media.path);
+  return media.data === undefined ? (linkTo(media, place) ?? { type: "text", text }) : embedded({ ...media, data: media.data }, place);
+}
+
+function embedded({ mimeType, data }: Media & { data: string }, uri: string | undefined): ContentBlock {
+  if (/^image\//i.test(mimeType)) return { type: "image", mimeType, data, ...(uri === undefined ? {} : { uri }) };
+  if (/^audio\//i.test(mimeType)) return { type: "audio", mimeType, data };
+  const text = textOf(data);
+  const head = { uri: uri ?? NO_PLACE, mimeType };
+  return { type: "resource", resource: text === null ? { ...head, blob: data } : { ...head, text } };
+}
+
+/** Returns a link to the data, or null if its location is unknown. */
+function linkTo({ mimeType, url, name, size }: Media, place: string | undefined): ContentBlock | null {
+  const uri = url ?? place;
+  if (uri === undefined) return null;
+  return { type: "resource_link", uri, name: name ?? lastPart(place ?? uri), mimeType, ...(size === undefined ? {} : { size }) };
+}
+
+function lastPart(uri: string): string {
+  return uri.split("/").findLast((part) => part !== "") ?? uri;
+}
+
+/** Decodes text. Returns null if the data is binary. */
+function textOf(base64: string): string | null {
+  const bytes = Buffer.from(base64, "base64");
+  if (bytes.includes(0)) return null;
+  try {
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}

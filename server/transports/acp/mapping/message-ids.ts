@@ -1,0 +1,41 @@
+import type { DurableEvent } from "../../../../generated/gateway/types.ts";
+
+/** Events that are not shown in the conversation. They do not end a message. */
+const UNSEEN: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>([
+  "tool_call_delta",
+  "terminal.stream",
+  "terminal.complete",
+  "sandbox.provisioning",
+  "sandbox.init",
+  "sandbox.removed",
+  "usage.updated",
+  "file_changed",
+]);
+
+/** Events whose texts form one message if they follow each other. */
+const CONTINUED: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>(["text_delta", "thinking.progress", "agent.starting"]);
+
+/**
+ * Assigns message IDs to chunks of text. Consecutive chunks of the same kind belong to the same message. A message ends at
+ * the next visible event, or when the agent uses another `messageId`.
+ */
+export class MessageIds {
+  #type: DurableEvent["type"] | null = null;
+  #id = "";
+  /** The agent's ID of the message. */
+  #messageId: string | undefined;
+
+  /** Returns the ID of the message that an event belongs to or would start. */
+  take(event: DurableEvent): string {
+    if (!("turnId" in event) || UNSEEN.has(event.type)) return this.#id;
+    const messageId = event.type === "text_delta" ? event.messageId : undefined;
+    const isSame = messageId === this.#messageId;
+    this.#messageId = messageId;
+    const goesOn = isSame && event.type === this.#type && CONTINUED.has(event.type);
+    if (!goesOn) {
+      this.#type = event.type;
+      this.#id = `${event.turnId}:${event.seq}`;
+    }
+    return this.#id;
+  }
+}

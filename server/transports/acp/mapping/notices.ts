@@ -1,0 +1,27 @@
+import type { AgentStarting, ContextRestored, FilesSkipped } from "../../../../generated/gateway/types.ts";
+
+/** Events that people should know of, but for which the protocol has no update. */
+export type NoticeEvent = AgentStarting | ContextRestored | FilesSkipped;
+
+/** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
+export function noticeOf(event: NoticeEvent): string | null {
+  switch (event.type) {
+    case "agent.starting":
+      return event.output === undefined
+        ? `The agent is still starting (${Math.round(event.elapsedMs / 1000)} s).`
+        : `The agent is starting: ${event.output}`;
+    case "context.restored":
+      return contextNotice(event);
+    case "files_skipped":
+      return `Changed files without a stored version: ${event.count} (${event.reason}).`;
+  }
+}
+
+function contextNotice({ how, messages, leftOut = 0, reason }: ContextRestored): string | null {
+  if (how === "loaded") return null;
+  if (how === "lost") {
+    return `The agent was restarted and does not know the earlier conversation${reason === undefined ? "." : `: ${reason}`}`;
+  }
+  const older = leftOut === 0 ? "" : ` Older messages that it does not know: ${leftOut}.`;
+  return `The agent was restarted. Messages of the earlier conversation that it knows: ${messages}.${older}`;
+}

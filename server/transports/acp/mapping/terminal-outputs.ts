@@ -1,0 +1,35 @@
+import type { TerminalStream } from "../../../../generated/gateway/types.ts";
+import { OutputTail } from "../../../agents/process/output-tail.ts";
+
+/** Number of bytes kept from the end of a terminal's output, in UTF-8. */
+const OUTPUT_BYTES = 64 * 1024;
+/** Maximum number of terminals whose output is kept. Beyond that, the oldest one is dropped. */
+const MAX_TERMINALS = 64;
+const CUT = "…\n";
+
+/** Output of a turn's terminals, for clients that cannot show the terminals themselves. */
+export class TerminalOutputs {
+  readonly #tails = new Map<string, OutputTail>();
+
+  take({ terminalId, data }: TerminalStream): void {
+    let tail = this.#tails.get(terminalId);
+    if (tail === undefined) {
+      const [oldest] = this.#tails.keys();
+      if (oldest !== undefined && this.#tails.size >= MAX_TERMINALS) this.#tails.delete(oldest);
+      tail = new OutputTail(OUTPUT_BYTES);
+      this.#tails.set(terminalId, tail);
+    }
+    tail.push(data);
+  }
+
+  /** Returns the end of a terminal's output. Empty if the terminal is unknown. */
+  read(terminalId: string): string {
+    const { text, truncated } = this.#tails.get(terminalId)?.read() ?? { text: "", truncated: false };
+    return truncated ? CUT + text : text;
+  }
+
+  /** Drops all output at the end of the turn. */
+  clear(): void {
+    this.#tails.clear();
+  }
+}

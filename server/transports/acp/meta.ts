@@ -1,0 +1,35 @@
+import * as validators from "../../../generated/gateway/config-validators.js";
+import type { AcpAuthenticateMeta, AcpNewSessionMeta, AcpPromptMeta, AcpResumeMeta } from "../../../generated/gateway/types.ts";
+import { explain, type Validator } from "../../../generated/runtime/validation.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+
+/* Validation of the `_meta` field of client messages. */
+
+/** @throws GatewayError INVALID_MESSAGE */
+export function newSessionMeta(meta: unknown): AcpNewSessionMeta & Required<Pick<AcpNewSessionMeta, "name">> {
+  return checked(validators.AcpNewSessionMeta, meta);
+}
+
+/** @throws GatewayError INVALID_MESSAGE */
+export function resumeMeta(meta: unknown): AcpResumeMeta {
+  return checked(validators.AcpResumeMeta, meta);
+}
+
+/** @throws GatewayError INVALID_MESSAGE */
+export function promptMeta(meta: unknown): AcpPromptMeta {
+  return checked(validators.AcpPromptMeta, meta);
+}
+
+/** @throws GatewayError INVALID_MESSAGE */
+export function authenticateMeta(meta: unknown): AcpAuthenticateMeta {
+  return checked(validators.AcpAuthenticateMeta, meta);
+}
+
+/** Treats null and other non-objects as empty. Validates a copy, because validators fill in defaults. */
+function checked<Meta>(validate: Validator, meta: unknown): Meta {
+  const value = isRecord(meta) ? { ...meta } : {};
+  if (validate(value)) return value as Meta;
+  const details = explain(validate.errors).map(({ path, message }) => ({ path: `/_meta${path}`, message }));
+  throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
+}

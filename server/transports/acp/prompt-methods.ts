@@ -1,0 +1,69 @@
+import type { CancelNotification, PromptRequest, PromptResponse } from "@agentclientprotocol/sdk";
+import type { AcpPromptResultMeta } from "../../../generated/gateway/types.ts";
+import { canonicalId } from "../../core/request/authorize.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { TurnEnd } from "../../sessions/history/history.ts";
+import type { AcpCaller } from "./acp-caller.ts";
+import type { AcpConnection } from "./acp-connection.ts";
+import type { AcpSession } from "./acp-session.ts";
+import { promptOf } from "./mapping/prompt.ts";
+import { promptMeta } from "./meta.ts";
+import type { SessionMethods } from "./session-methods.ts";
+
+/** Runs and cancels turns in the open sessions of a client. */
+export class PromptMethods {
+  readonly #sessions: SessionMethods;
+
+  constructor(sessions: SessionMethods) {
+    this.#sessions = sessions;
+  }
+
+  /**
+   * Runs a turn. Resolves when it has ended and all its updates were sent.
+   *
+   * @param cancelled aborted when the client cancels the call
+   * @throws GatewayError like `run_turn`; if the turn fails, with its error code
+   */
+  async prompt({ sessionId, prompt, _meta }: PromptRequest, caller: AcpCaller, cancelled: AbortSignal): Promise<PromptResponse> {
+    caller.client.countSessionCall();
+    // Find an open session synchronously, so that a cancellation that follows immediately finds the prompt.
+    const view = openIn(caller.client, sessionId) ?? (await this.#refuse(caller, sessionId));
+    const { session } = view;
+    if (session.record.archived) {
+      throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.", { sessionId: session.record.id });
+    }
+    const input = { ...promptOf(prompt, view.cwd), ...promptMeta(_meta) };
+    const running = view.prompts.run(input, cancelled);
+    const naming = this.#sessions.nameAfter(input.text, session, caller);
+    const { end, duplicate } = await running;
+    // Send the new name before the response, which must be the last message of the turn.
+    await naming;
+    const meta: AcpPromptResultMeta = {
+      turnId: end.turnId,
+      ...(end.type === "turn_error" ? {} : { usage: end.usage }),
+      ...(duplicate ? { duplicate } : {}),
+    };
+    return { stopReason: stopReasonOf(end), _meta: { ...meta } };
+  }
+
+  /** Cancels the running turn of an open session. */
+  async cancel({ sessionId }: CancelNotification, { client }: AcpCaller): Promise<void> {
+    await openIn(client, sessionId)?.prompts.cancelAll();
+  }
+
+  /** @throws GatewayError SESSION_NOT_FOUND; INVALID_STATE if the session exists, but the client has not opened it */
+  async #refuse(caller: AcpCaller, sessionId: string): Promise<never> {
+    await this.#sessions.find(caller, sessionId);
+    throw new GatewayError("INVALID_STATE", "The session is not open on this connection. Load or resume it first.", { sessionId });
+  }
+}
+
+function openIn({ sessions }: AcpConnection, sessionId: string): AcpSession | undefined {
+  return sessions.get(canonicalId(sessionId));
+}
+
+/** @throws GatewayError if the turn has failed, with its error code */
+function stopReasonOf(end: TurnEnd): PromptResponse["stopReason"] {
+  if (end.type === "turn_error") throw new GatewayError(end.code, end.message, { sessionId: end.sessionId });
+  return end.type === "turn_stopped" ? "cancelled" : end.stopReason;
+}

@@ -1,0 +1,269 @@
+import type {
+  CloseSessionRequest,
+  DeleteSessionRequest,
+  ListSessionsRequest,
+  ListSessionsResponse,
+  LoadSessionRequest,
+  LoadSessionResponse,
+  McpServer,
+  NewSessionRequest,
+  NewSessionResponse,
+  ResumeSessionRequest,
+  SetSessionConfigOptionRequest,
+  SetSessionConfigOptionResponse,
+  SetSessionModeRequest,
+} from "@agentclientprotocol/sdk";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { AcpSessionMeta } from "../../../generated/gateway/types.ts";
+import { jsonBytes } from "../../../generated/runtime/validation.ts";
+import type { EventSource } from "../../../packages/event-log/replay.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
+import { Call } from "../../core/request/call.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import type { HistoryService } from "../../sessions/history/history-service.ts";
+import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { sessionNotFound } from "../../sessions/session-not-found.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionsService } from "../../sessions/sessions-service.ts";
+import type { AcpCaller } from "./acp-caller.ts";
+import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts";
+import { isAbsoluteFolder } from "./mapping/client-folder.ts";
+import { commandsUpdate } from "./mapping/commands.ts";
+import { configOptions, modeState } from "./mapping/settings.ts";
+import { checkMcpAddresses } from "./mcp-addresses.ts";
+import { newSessionMeta, resumeMeta } from "./meta.ts";
+import { toSessionInfo } from "./session-info.ts";
+
+/** Number of sessions per page of `session/list`. */
+const PAGE = 50;
+/** Maximum length of a folder's path, in code points. */
+const PATH_LENGTH = 4096;
+const SESSION_ID = new RegExp(SCALARS.SessionId.pattern);
+
+export interface SessionMethodsOptions {
+  readonly sessions: SessionsService;
+  readonly directory: SessionFinder<SessionRuntime>;
+  readonly catalogue: AgentCatalogue;
+  /** Private addresses and ranges in which MCP servers may be. */
+  readonly mcpNetworks: readonly string[];
+  readonly broadcaster: Broadcaster;
+  readonly events: EventSource;
+  readonly history: HistoryService;
+  readonly log: Logger;
+}
+
+/** Common parameters of `session/new`, `session/load` and `session/resume`. */
+interface OpenParams {
+  readonly cwd: string;
+  readonly additionalDirectories?: readonly string[] | null;
+  readonly mcpServers?: readonly McpServer[] | null;
+}
+
+/** Handles the ACP methods about sessions. They operate on the same sessions as `/ws` and the REST API. */
+export class SessionMethods {
+  readonly #options: SessionMethodsOptions;
+
+  constructor(options: SessionMethodsOptions) {
+    this.#options = options;
+  }
+
+  /** Creates a session and starts its agent, so that the response contains the agent's settings. */
+  async create(params: NewSessionRequest, caller: AcpCaller): Promise<NewSessionResponse> {
+    caller.client.countSessionCall();
+    const { sessions, catalogue } = this.#options;
+    checkOpenParams(params);
+    await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
+    const { agentType = catalogue.defaultType(), ...fields } = newSessionMeta(params._meta);
+    const { session: created } = await sessions.createSession(
+      // An editor has files of its own.
+      { type: "create_session", agentType, repository: null, ...fields },
+      this.#call(caller, null),
+      params.cwd,
+    );
+    const session = await this.find(caller, created.id);
+    try {
+      session.mcpServers = params.mcpServers ?? [];
+      await session.agent.activate();
+      const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false });
+      return { sessionId: created.id, ...settingsOf(session, caller), _meta: metaOf(session, opened) };
+    } catch (error) {
+      // Delete the session, because the client does not know its ID and cannot use it.
+      await sessions.deleteSession({ type: "delete_session", sessionId: created.id }, this.#call(caller, session));
+      throw error;
+    }
+  }
+
+  /** Opens a session and replays its log. */
+  async load(params: LoadSessionRequest, caller: AcpCaller): Promise<LoadSessionResponse> {
+    return this.#reopen(params, caller, { cursor: { afterSeq: 0 }, isLoad: true });
+  }
+
+  /** Opens a session. Replays the events after a cursor if one is given. */
+  async resume(params: ResumeSessionRequest, caller: AcpCaller): Promise<LoadSessionResponse> {
+    return this.#reopen(params, caller, { cursor: resumeMeta(params._meta), isLoad: false });
+  }
+
+  async list({ cursor, cwd }: ListSessionsRequest, caller: AcpCaller): Promise<ListSessionsResponse> {
+    const page = { type: "list_sessions", includeArchived: false, limit: PAGE } as const;
+    const given = { ...(cursor == null ? {} : { cursor }), ...(cwd == null ? {} : { cwd }) };
+    const { sessions, nextCursor } = await this.#options.sessions.listSessions({ ...page, ...given }, this.#call(caller, null));
+    return { sessions: sessions.map(toSessionInfo), ...(nextCursor === null ? {} : { nextCursor }) };
+  }
+
+  /** Deletes a session. Succeeds if it does not exist. */
+  async delete({ sessionId }: DeleteSessionRequest, caller: AcpCaller): Promise<object> {
+    try {
+      const session = await this.find(caller, sessionId);
+      await this.#options.sessions.deleteSession({ type: "delete_session", sessionId: session.record.id }, this.#call(caller, session));
+    } catch (error) {
+      if (!(error instanceof GatewayError && error.code === "SESSION_NOT_FOUND")) throw error;
+    }
+    return {};
+  }
+
+  /** Closes a session for the client and cancels the client's turns in it. */
+  async close({ sessionId }: CloseSessionRequest, caller: AcpCaller): Promise<object> {
+    const session = await this.find(caller, sessionId);
+    const { id } = session.record;
+    const { client } = caller;
+    await client.exclusively(id, async () => {
+      const view = client.sessions.get(id);
+      if (view === undefined) return;
+      await view.prompts.finish();
+      view.close(new GatewayError("INVALID_STATE", "The session was closed.", { sessionId: id }));
+      if (client.sessions.get(id) === view) client.sessions.delete(id);
+    });
+    if (this.#options.broadcaster.participants(id).size === 0) session.closeIdleAgent();
+    return {};
+  }
+
+  async setMode({ sessionId, modeId }: SetSessionModeRequest, caller: AcpCaller): Promise<object> {
+    const session = await this.find(caller, sessionId);
+    await session.agent.setMode(modeId, caller.member.userId);
+    return {};
+  }
+
+  async setConfigOption(params: SetSessionConfigOptionRequest, caller: AcpCaller): Promise<SetSessionConfigOptionResponse> {
+    const session = await this.find(caller, params.sessionId);
+    const { value } = params;
+    await session.agent.setOption(params.configId, typeof value === "boolean" ? value : String(value), caller.member.userId, "/configId");
+    return { configOptions: settingsOf(session, caller).configOptions ?? [] };
+  }
+
+  /**
+   * Finds a session of the caller's tenant.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND
+   */
+  async find({ member }: AcpCaller, sessionId: string): Promise<SessionRuntime> {
+    if (!SESSION_ID.test(sessionId)) throw sessionNotFound(sessionId);
+    return this.#options.directory.find(member.tenantId, canonicalId(sessionId));
+  }
+
+  /** Names a session after its first prompt, unless it has a name. Never rejects. */
+  async nameAfter(prompt: string, session: SessionRuntime, caller: AcpCaller): Promise<void> {
+    await this.#options.sessions.nameAfter(prompt, session, caller.member.tenantId);
+  }
+
+  async #reopen(
+    params: OpenParams & { readonly sessionId: string },
+    caller: AcpCaller,
+    how: Omit<OpenOptions, "cwd">,
+  ): Promise<LoadSessionResponse> {
+    checkOpenParams(params);
+    if (caller.member.may("session:write")) await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
+    const session = await this.find(caller, params.sessionId);
+    const activation = this.#activate(session, caller, params.mcpServers ?? []);
+    const opened = await this.#open(session, caller, { ...how, cwd: params.cwd });
+    // A client that resumes from a cursor already knows the agent's settings and does not have to wait for it.
+    if (how.isLoad || how.cursor.afterSeq === undefined) await activation;
+    return { ...settingsOf(session, caller), _meta: metaOf(session, opened) };
+  }
+
+  /**
+   * Starts the agent of an opened session if the caller may run turns. If that fails, the session can still be read. Never
+   * rejects.
+   */
+  async #activate(session: SessionRuntime, caller: AcpCaller, mcpServers: readonly McpServer[]): Promise<void> {
+    if (!caller.member.may("session:write") || session.record.archived) return;
+    if (mcpServers.length > 0) session.mcpServers = mcpServers;
+    try {
+      if (isDown(session)) caller.client.countSessionCall();
+      await session.agent.activate();
+    } catch (error) {
+      this.#warn(caller, session)("failed to start the agent of an opened session", error);
+    }
+  }
+
+  /** Opens a session for a client, or opens it again. */
+  #open(session: SessionRuntime, { client, member }: AcpCaller, opening: OpenOptions): Promise<OpenResult> {
+    const { broadcaster, events, history } = this.#options;
+    const { id } = session.record;
+    return client.exclusively(id, async () => {
+      const present = client.sessions.get(id);
+      client.checkSessionLimit(id);
+      const warn = this.#warn({ client, member }, session);
+      const view = present ?? new AcpSession({ session, client, member, broadcaster, events, history, warn });
+      client.sessions.set(id, view);
+      try {
+        return await view.open(opening);
+      } catch (error) {
+        view.close(new GatewayError("INVALID_STATE", "The session could not be reopened.", { sessionId: id }));
+        if (client.sessions.get(id) === view) client.sessions.delete(id);
+        throw session.deletion === null ? error : sessionNotFound(id);
+      }
+    });
+  }
+
+  #call({ client, member }: AcpCaller, session: SessionRuntime | null): SessionCall {
+    return new Call<SessionRuntime, Subscriber>({
+      membership: member,
+      connection: null,
+      session,
+      http: null,
+      address: client.channel.address,
+      correlationId: client.clientId,
+      log: () => this.#options.log,
+    });
+  }
+
+  #warn({ client: { clientId } }: AcpCaller, session: SessionRuntime): (message: string, error: unknown) => void {
+    return (message, error) => this.#options.log.warn({ clientId, sessionId: session.record.id, error }, message);
+  }
+}
+
+/** Whether the agent has to be started. */
+function isDown({ record: { status } }: SessionRuntime): boolean {
+  return status === "inactive" || status === "error";
+}
+
+/** Returns the update with the agent's commands to send when a client opens a session. Null if there are none. */
+export function announcedCommands({ commands }: SessionRuntime): object | null {
+  return commands.length === 0 ? null : commandsUpdate(commands);
+}
+
+function checkOpenParams({ cwd, additionalDirectories, mcpServers }: OpenParams): void {
+  if (!isAbsoluteFolder(cwd)) throw invalidField("/cwd", "must be an absolute path");
+  if (cwd.length > PATH_LENGTH) throw invalidField("/cwd", `must NOT have more than ${PATH_LENGTH} characters`);
+  if (jsonBytes(mcpServers ?? []) > LIMITS.mcpServersBytes) {
+    throw invalidField("/mcpServers", `must not be larger than ${LIMITS.mcpServersBytes} bytes as JSON`);
+  }
+  // Reject these instead of silently ignoring them.
+  if ((additionalDirectories ?? []).length > 0)
+    throw invalidField("/additionalDirectories", "is not supported; a session has only one folder");
+}
+
+function settingsOf(session: SessionRuntime, { client }: AcpCaller): Pick<NewSessionResponse, "modes" | "configOptions"> {
+  const modes = modeState(session.settings);
+  const options = configOptions(session.settings, client.offers("session", "configOptions", "boolean"));
+  return { ...(modes === null ? {} : { modes }), ...(options === null ? {} : { configOptions: options }) };
+}
+
+function metaOf({ record }: SessionRuntime, { resume, epoch, lastSeq }: OpenResult): Record<string, unknown> {
+  const meta: AcpSessionMeta = { epoch, lastSeq, resume, agentType: record.agentType };
+  return { ...meta };
+}

@@ -1,0 +1,125 @@
+import { Readable, Transform } from "node:stream";
+import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { SOCKETS } from "../../../../generated/gateway/sockets.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Authenticated } from "../../../identity/people/access/open-access.ts";
+import { SSE_TYPE } from "../../../sessions/event-streams.ts";
+import { toProblem } from "../../http/problem.ts";
+import { sendProblemDetails } from "../../http/send-problem.ts";
+import { STREAM_HEADERS } from "../../http/stream-headers.ts";
+import { type AcpHttpBinding, CONNECTION_HEADER } from "./http-binding.ts";
+
+const JSON_TYPE = "application/json";
+const METHODS = "DELETE, GET, POST";
+
+/** A method of the binding that may have to ask another gateway. */
+type Awaitable<Method extends (...args: never[]) => unknown> = (
+  ...args: Parameters<Method>
+) => ReturnType<Method> | Promise<ReturnType<Method>>;
+
+/** The binding of this gateway, or one that also finds the connections of other gateways. */
+export type AcpRequests = Pick<AcpHttpBinding, "authenticate" | "addressOf" | "post" | "closeAll"> & {
+  readonly [Name in "bodyLimit" | "get" | "delete"]: Awaitable<AcpHttpBinding[Name]>;
+};
+
+export interface AcpRoutesOptions {
+  readonly binding: AcpRequests;
+  /** Sends an error response. */
+  readonly refuse: (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
+  /** Called after each response, for metrics. */
+  readonly onOutcome: (outcome: { operation: string; status: number; durationMs: number }) => void;
+}
+
+/** Adds the routes of the Agent Client Protocol over HTTP, as defined by its proposal "Streamable HTTP". */
+export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: AcpRoutesOptions): void {
+  app.register(async (acp) => {
+    const callers = new WeakMap<FastifyRequest, Authenticated | null>();
+    const callerOf = (request: FastifyRequest) => callers.get(request) ?? null;
+    acp.removeAllContentTypeParsers();
+    acp.addContentTypeParser("*", { parseAs: "buffer", bodyLimit: LIMITS.acpFrameBytes }, (_request, body, done) => done(null, body));
+    acp.setErrorHandler((error: FastifyError, request, reply) => refuse(translate(error), request, reply));
+    // Authenticate before the body is read.
+    acp.addHook("onRequest", async (request, reply) => {
+      reply.header("x-request-id", request.id);
+      callers.set(request, await binding.authenticate(request.raw));
+      if (request.method === "POST" && !isJson(request)) return refuseAs(415, "Send a message as application/json.", request, reply);
+    });
+    acp.addHook("preParsing", async (request, _reply, payload) => {
+      const most = await binding.bodyLimit(request.headers, callerOf(request));
+      if (most === LIMITS.acpFrameBytes) return payload;
+      if (Number(request.headers["content-length"]) > most) throw tooLarge(most);
+      return limited(payload as Readable, most);
+    });
+    acp.addHook("onResponse", async (request, { statusCode, elapsedTime }) => {
+      onOutcome({ operation: `Acp.${request.method.toLowerCase()}`, status: statusCode, durationMs: elapsedTime });
+    });
+    acp.post(SOCKETS.acp, async (request, reply) => {
+      const posted = { headers: request.headers, body: bodyOf(request), address: binding.addressOf(request.raw) };
+      const answer = await binding.post(posted, callerOf(request));
+      reply.code(answer.status);
+      if (answer.status === 202) return reply.send();
+      if (answer.connectionId !== undefined) reply.header(CONNECTION_HEADER, answer.connectionId);
+      return reply.type(JSON_TYPE).send(answer.json);
+    });
+    acp.get(SOCKETS.acp, { exposeHeadRoute: false }, async (request, reply) => {
+      if (!request.headers.accept?.toLowerCase().includes(SSE_TYPE)) return refuseAs(406, `Accept ${SSE_TYPE}.`, request, reply);
+      const over = new AbortController();
+      reply.raw.once("close", () => over.abort());
+      const stream = await binding.get(request.headers, callerOf(request), { over: over.signal, destroy: () => reply.raw.destroy() });
+      return reply
+        .type(`${SSE_TYPE}; charset=utf-8`)
+        .headers(STREAM_HEADERS)
+        .send(Readable.from(stream, { objectMode: false }));
+    });
+    acp.delete(SOCKETS.acp, async (request, reply) => {
+      await binding.delete(request.headers, callerOf(request));
+      return reply.code(202).send();
+    });
+    acp.route({
+      method: ["HEAD", "PATCH", "PUT"],
+      url: SOCKETS.acp,
+      handler: async (request, reply) => refuseAs(405, `Use one of ${METHODS}.`, request, reply.header("allow", METHODS)),
+    });
+  });
+}
+
+function isJson({ headers }: FastifyRequest): boolean {
+  return headers["content-type"]?.split(";", 1)[0]?.trim().toLowerCase() === JSON_TYPE;
+}
+
+/** Returns the body of a request. Empty if there is none. */
+function bodyOf({ body }: FastifyRequest): Buffer {
+  return Buffer.isBuffer(body) ? body : Buffer.alloc(0);
+}
+
+/** Sends an error response with a specific status code. */
+function refuseAs(status: number, message: string, request: FastifyRequest, reply: FastifyReply): FastifyReply {
+  const problem = toProblem(new GatewayError("INVALID_MESSAGE", message), request.id, status);
+  sendProblemDetails(problem, request, reply);
+  return reply;
+}
+
+function translate(error: FastifyError): FastifyError | GatewayError {
+  if (error.code !== "FST_ERR_CTP_BODY_TOO_LARGE") return error;
+  return tooLarge(LIMITS.acpFrameBytes);
+}
+
+function tooLarge(most: number): GatewayError {
+  return new GatewayError("MESSAGE_TOO_LARGE", `Message exceeds the maximum size of ${most} bytes.`);
+}
+
+/** Passes a body on. Fails if it exceeds the maximum size. */
+function limited(payload: Readable, most: number): Readable {
+  let bytes = 0;
+  const counter = new Transform({
+    transform(chunk: Buffer, _encoding, done) {
+      bytes += chunk.length;
+      if (bytes <= most) return done(null, chunk);
+      // Read and discard the rest, so that the client can receive the response.
+      payload.unpipe(counter).resume();
+      done(tooLarge(most));
+    },
+  });
+  return payload.pipe(counter);
+}

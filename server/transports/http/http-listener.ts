@@ -1,0 +1,151 @@
+import type { Server } from "node:http";
+import type { AddressInfo, Socket } from "node:net";
+import type { Health } from "../../../generated/gateway/types.ts";
+import { keepOriginOf } from "./connection-origins.ts";
+import { isKnownHost } from "./known-host.ts";
+import { createServer, GatewayRequest } from "./node-http.ts";
+import { type Probe, readProbe } from "./probe.ts";
+
+/** Idle time after which a connection is closed, in ms. */
+const KEEP_ALIVE_MS = 72_000;
+/** Maximum time for a request to arrive, in ms. Enough for 100 MiB at 256 kbit/s; larger files take resumable uploads. */
+const REQUEST_MS = 60 * 60_000;
+/** Maximum number of bytes that a client that sends probes may leave unread. */
+const UNREAD_BYTES = 16 * 1024;
+
+const HEALTH: Health = { status: "ok" };
+const BODY = JSON.stringify(HEALTH);
+const HEAD = `HTTP/1.1 200 OK\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(BODY)}\r\nvary: Origin\r\n`;
+const ANSWER = Buffer.from(`${HEAD}\r\n${BODY}`);
+const LAST_ANSWER = Buffer.from(`${HEAD}connection: close\r\n\r\n${BODY}`);
+
+/**
+ * The gateway's listening socket. It opens before the rest of the gateway is loaded and answers `/health` by itself, so that
+ * liveness probes succeed at once and cost next to nothing. Every other request waits until the gateway is ready, then passes to
+ * the HTTP server from its first byte on.
+ */
+export class HttpListener {
+  readonly server: Server;
+  readonly #toHttp: (socket: Socket) => void;
+  /** In dev mode, probes for other hosts pass to the HTTP server, which checks them. */
+  readonly #acceptsHost: (host: string) => boolean;
+  /** Connections that have asked for nothing but `/health` so far. */
+  readonly #probing = new Set<Socket>();
+  /** Connections that wait for the gateway to be ready; null once it is. */
+  #waiting: Set<Socket> | null = new Set();
+  #lastChunk = Buffer.alloc(0);
+  #lastProbe: Probe | null = null;
+  #answered = 0;
+
+  private constructor(devMode: boolean) {
+    this.#acceptsHost = (host) => !devMode || isKnownHost(host);
+    this.server = createServer({
+      keepAliveTimeout: KEEP_ALIVE_MS,
+      requestTimeout: REQUEST_MS,
+      IncomingMessage: GatewayRequest,
+    });
+    const [accept] = this.server.listeners("connection");
+    this.#toHttp = (socket) => accept?.call(this.server, socket);
+    this.server.removeAllListeners("connection");
+    this.server.on("connection", (socket: Socket) => this.#accept(socket));
+  }
+
+  /**
+   * Starts listening.
+   *
+   * @throws Error of the system if the address cannot be used
+   */
+  static async open({ host, port, devMode = false }: { host: string; port: number; devMode?: boolean }): Promise<HttpListener> {
+    const listener = new HttpListener(devMode);
+    await new Promise<void>((resolve, reject) => {
+      listener.server.once("error", reject);
+      listener.server.listen({ host, port }, () => {
+        listener.server.off("error", reject);
+        resolve();
+      });
+    });
+    return listener;
+  }
+
+  get address(): AddressInfo {
+    return this.server.address() as AddressInfo;
+  }
+
+  /** Hands over the connections that waited, and from now on each new one. */
+  markReady(): void {
+    const waiting = this.#waiting ?? [];
+    this.#waiting = null;
+    for (const socket of waiting) this.#handOver(socket);
+  }
+
+  /** Returns the number of probes that were answered since the last call. */
+  takeAnswered(): number {
+    const answered = this.#answered;
+    this.#answered = 0;
+    return answered;
+  }
+
+  /** Stops accepting connections. Existing ones stay open. */
+  stopAccepting(): void {
+    this.server.close();
+  }
+
+  /** Destroys the connections that are still open. */
+  destroyConnections(): void {
+    for (const socket of [...this.#probing, ...(this.#waiting ?? [])]) socket.destroy();
+    this.server.closeAllConnections();
+  }
+
+  #accept(socket: Socket): void {
+    const onData = (chunk: Buffer) => {
+      const probe = this.#read(chunk);
+      if (probe === null) handOver(chunk);
+      else this.#answer(socket, probe);
+    };
+    const handOver = (chunk: Buffer) => {
+      this.#probing.delete(socket);
+      socket.off("data", onData).off("timeout", end).off("error", end).off("close", forget).off("end", end);
+      socket.setTimeout(0);
+      keepOriginOf(socket, chunk);
+      // The HTTP server reads the request again from its first byte.
+      socket.pause();
+      socket.unshift(chunk);
+      if (this.#waiting === null) this.#handOver(socket);
+      else this.#hold(socket);
+    };
+    const end = () => socket.destroy();
+    const forget = () => this.#probing.delete(socket);
+    this.#probing.add(socket);
+    socket.setTimeout(KEEP_ALIVE_MS);
+    socket.on("data", onData).on("timeout", end).on("error", end).on("close", forget).on("end", end);
+  }
+
+  #hold(socket: Socket): void {
+    this.#waiting?.add(socket);
+    socket.on("error", () => socket.destroy());
+    socket.on("close", () => this.#waiting?.delete(socket));
+  }
+
+  #handOver(socket: Socket): void {
+    this.#toHttp(socket);
+    process.nextTick(() => socket.resume());
+  }
+
+  #answer(socket: Socket, probe: Probe): void {
+    this.#answered++;
+    if (socket.writableLength > UNREAD_BYTES) socket.destroy();
+    else if (probe === "close") socket.end(LAST_ANSWER);
+    else socket.write(ANSWER);
+  }
+
+  /** A client repeats the same bytes for each probe, so the last result is reused. */
+  #read(chunk: Buffer): Probe | null {
+    if (!chunk.equals(this.#lastChunk)) {
+      const probe = readProbe(chunk, this.#acceptsHost);
+      if (probe === null) return null;
+      this.#lastChunk = Buffer.from(chunk);
+      this.#lastProbe = probe;
+    }
+    return this.#lastProbe;
+  }
+}

@@ -1,0 +1,80 @@
+import { once } from "node:events";
+import { type IncomingHttpHeaders, type IncomingMessage, request } from "node:http";
+import { text } from "node:stream/consumers";
+import { expect, test } from "vitest";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { OriginPolicy } from "./origin-policy.ts";
+import { ReverseProxies } from "./reverse-proxies.ts";
+
+const LISTED = "https://app.example";
+const FOREIGN = "https://news.example";
+
+function errorFor(headers: IncomingHttpHeaders, devMode = true): string | null {
+  const proxies = new ReverseProxies({ trustedProxies: [], publicUrl: "https://tunnel.example/gateway" });
+  const policy = new OriginPolicy({ devMode, allowedOrigins: [LISTED], proxies, log: { warn: () => undefined } });
+  return policy.devModeError({ headers: { host: "127.0.0.1:8080", ...headers } } as IncomingMessage)?.message ?? null;
+}
+
+test.each<IncomingHttpHeaders>([
+  {},
+  ...["http://localhost:5173", "https://localhost", "http://127.0.0.1:3000", "http://[::1]:1", "capacitor://localhost"].map((origin) => ({
+    origin,
+  })),
+  ...["localhost", "LOCALHOST:1", "10.0.0.7:8080", "[::1]:8080", "tunnel.example", "app.example:8080"].map((host) => ({ host })),
+  { origin: LISTED },
+  { origin: "https://tunnel.example" },
+  { origin: "http://127.0.0.2:8080", host: "127.0.0.2:8080" },
+  { origin: "null", "sec-fetch-site": "same-origin" },
+  { "sec-fetch-site": "cross-site", "sec-fetch-dest": "document", referer: `${FOREIGN}/` },
+  { "sec-fetch-site": "cross-site", "sec-fetch-dest": "image", referer: "http://localhost:5173/" },
+  { "sec-fetch-site": "same-site", "sec-fetch-dest": "image" },
+])("dev mode accepts %j", (headers) => {
+  expect(errorFor(headers)).toBeNull();
+});
+
+test.each<IncomingHttpHeaders>([
+  ...[FOREIGN, "null", "", "http://app.example", "https://app.example:8443", "http://10.0.0.7:8080"].map((origin) => ({ origin })),
+  ...["localhost.news.example", "127.0.0.1.news.example", "localhost@news.example", "notlocalhost"].map((host) => ({
+    origin: `http://${host}`,
+  })),
+  ...["news.example:8080", "localhost.news.example", "127.0.0.1.news.example", "a.app.example", "[news]", ""].map((host) => ({ host })),
+  { origin: "http://news.example:8080", host: "news.example:8080", "sec-fetch-site": "same-origin" },
+  { origin: "null", "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" },
+  { origin: FOREIGN, "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" },
+  { "sec-fetch-site": "cross-site", "sec-fetch-dest": "script" },
+  { "sec-fetch-site": "cross-site", "sec-fetch-dest": "iframe", referer: `${FOREIGN}/` },
+  { host: "tunnel.example", "sec-fetch-site": "same-site", "sec-fetch-dest": "image", referer: "https://other.tunnel.example/" },
+])("dev mode rejects %j and names the setting, unlike production", (headers) => {
+  expect(errorFor(headers)).toContain("ALLOWED_ORIGINS");
+  expect(errorFor(headers, false)).toBeNull();
+});
+
+const UPGRADE = { connection: "Upgrade", upgrade: "websocket", "sec-websocket-version": "13", "sec-websocket-key": `${"A".repeat(22)}==` };
+const SURFACES: readonly (readonly [method: string, path: string, headers?: Record<string, string>])[] = [
+  ...["/", "/docs", "/docs/rest/", "/health", "/ready", "/metrics", "/api/v1/sessions", "/answer/x"].map((path) => ["GET", path] as const),
+  ["POST", "/api/v1/sessions", { "content-type": "text/plain" }],
+  ["POST", "/api/v1/sessions", { expect: "wonders" }],
+  ["OPTIONS", "/api/v1/sessions", { "access-control-request-method": "POST" }],
+  ["POST", "/api/v1/uploads", { "tus-resumable": "1.0.0", "upload-length": "1" }],
+  ["POST", "/hooks/slack/dev"],
+  ["POST", "/acp"],
+  ["GET", "/socket.io/?EIO=4&transport=polling"],
+  ["GET", "/socket.io/?EIO=4&transport=websocket", UPGRADE],
+  ["GET", "/ws", UPGRADE],
+  ["GET", "/acp", UPGRADE],
+];
+
+test("in dev mode every surface rejects another site, and the log reports each site once", async () => {
+  const lines: string[] = [];
+  const { url } = await startTestGateway({ logLevel: "warn", logTo: (line) => lines.push(line) });
+  for (const site of [{ origin: FOREIGN }, { host: "news.example" }]) {
+    for (const [method, path, headers] of SURFACES) {
+      const sent = request(`${url}${path}`, { method, headers: { ...headers, ...site }, agent: false }).end();
+      const [response] = (await Promise.race([once(sent, "response"), once(sent, "upgrade")])) as [IncomingMessage];
+      expect(response.statusCode, `${method} ${path}`).toBe(403);
+      expect(response.headers["access-control-allow-origin"]).toBeUndefined();
+      expect(JSON.parse(await text(response))).toMatchObject({ code: "FORBIDDEN", detail: expect.stringContaining("ALLOWED_ORIGINS") });
+    }
+  }
+  expect(lines.filter((line) => line.includes("another site"))).toHaveLength(2);
+});

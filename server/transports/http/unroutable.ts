@@ -1,0 +1,73 @@
+import { randomUUID } from "node:crypto";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import type { ProblemDetails } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { originOfUnread } from "./connection-origins.ts";
+import type { CorsPolicy } from "./cors.ts";
+import { endWithProblem } from "./end-with-problem.ts";
+import { maxHeaderSize } from "./node-http.ts";
+import { problemHeaders, toProblem } from "./problem.ts";
+import { requestIdOf } from "./request-id.ts";
+import { nothingHere } from "./send-problem.ts";
+
+/** Responds to a request that could not be parsed, unless a response is already being sent. */
+export function refuseUnreadable(error: { code?: string; rawPacket?: unknown }, socket: Socket, cors: CorsPolicy): void {
+  // A response was sent already.
+  if (socket.writableEnded) return;
+  if (error.code === "ECONNRESET" || !socket.writable || isBeingAnswered(socket)) socket.destroy();
+  else endWithProblem(socket, problemOf(error.code), cors.headersFor(originOfUnread(socket, error.rawPacket)));
+}
+
+/** Rejects a request before it is routed. */
+export function refuseRequest(request: IncomingMessage, response: ServerResponse, error: GatewayError): void {
+  const problem = toProblem(error, requestIdOf(request));
+  response.writeHead(problem.status, { ...problemHeaders(problem), vary: "Origin" }).end(JSON.stringify(problem));
+}
+
+/** Rejects a request whose connection the HTTP server has handed over, such as an upgrade. */
+export function refuseSocket(request: IncomingMessage, socket: Duplex, error: GatewayError): void {
+  // The server no longer handles errors of the connection.
+  socket.on("error", () => socket.destroy());
+  endWithProblem(socket, toProblem(error, requestIdOf(request)));
+}
+
+/** Rejects `CONNECT` requests: the gateway is not a proxy. */
+export function refuseTunnel(request: IncomingMessage, socket: Duplex): void {
+  refuseSocket(request, socket, nothingHere());
+}
+
+/** Rejects an unsupported `Expect` header (RFC 9110 section 10.1.1). */
+export function refuseExpectation(request: IncomingMessage, response: ServerResponse): void {
+  const refusal = new GatewayError("INVALID_MESSAGE", "The expectation in the Expect header is not supported.");
+  const problem = toProblem(refusal, requestIdOf(request), 417);
+  const body = JSON.stringify(problem);
+  // The client may or may not send the body, so the connection cannot be reused.
+  response
+    .writeHead(problem.status, { ...problemHeaders(problem), "content-length": Buffer.byteLength(body), connection: "close" })
+    .end(body);
+}
+
+/** Whether a response is being sent on the socket. Node.js stores it in this internal field. */
+function isBeingAnswered(socket: Socket & { _httpMessage?: ServerResponse | null }): boolean {
+  return socket._httpMessage?.headersSent ?? false;
+}
+
+function problemOf(code: string | undefined): ProblemDetails {
+  switch (code) {
+    case "HPE_HEADER_OVERFLOW":
+      return problem(new GatewayError("MESSAGE_TOO_LARGE", `Headers exceed the maximum size of ${maxHeaderSize} bytes.`), 431);
+    case "HPE_CHUNK_EXTENSIONS_OVERFLOW":
+      return problem(new GatewayError("MESSAGE_TOO_LARGE", "Chunk extensions are too large."), 413);
+    case "ERR_HTTP_REQUEST_TIMEOUT":
+      return problem(new GatewayError("INVALID_MESSAGE", "The request was not received in time."), 408);
+    default:
+      return problem(new GatewayError("INVALID_MESSAGE", "The request is not valid HTTP."), 400);
+  }
+}
+
+/** Returns problem details with a new request id, as the request's own is unknown. */
+function problem(refusal: GatewayError, status: number): ProblemDetails {
+  return toProblem(refusal, randomUUID(), status);
+}

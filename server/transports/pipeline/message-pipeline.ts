@@ -1,0 +1,185 @@
+import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
+import type { Handlers } from "../../../generated/gateway/handlers.ts";
+import { serializeError } from "../../../generated/gateway/serializers.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Tracing } from "../../core/observability/tracing.ts";
+import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
+import { Call } from "../../core/request/call.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { toGatewayError } from "../../core/request/report-error.ts";
+import { Elsewhere } from "../../core/util/gateways.ts";
+import type { Denials } from "../../features/audit/denials.ts";
+import type { Subscriber } from "../../sessions/log/broadcaster.ts";
+import { unlessDeleted } from "../../sessions/session-not-found.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { type DecodedMessage, decode, type Undecodable } from "./decode.ts";
+import type { Lifecycle } from "./lifecycle.ts";
+import type { RateLimitResult } from "./rate-window.ts";
+
+/** Result of a message, for metrics. */
+export interface MessageOutcome {
+  /** `type` of the message; empty if unknown. */
+  type: string;
+  /** The error code, or `ok`. */
+  outcome: string;
+  durationMs: number;
+}
+
+/** The connection of a client, as the pipeline uses it. */
+export interface MessageConnection extends Subscriber {
+  readonly clientId: string;
+  /** The client's IP address. */
+  readonly address: string;
+  /** Null before the connection is authenticated. */
+  readonly membership: Membership | null;
+  /** Whether the gateway has closed it, rather than its client. */
+  readonly wasClosed: boolean;
+  /** Counts a message towards its rate limit. */
+  admit(type: string, arrivedAt: number): RateLimitResult;
+  send(json: string): void;
+  reply(json: string): Promise<void> | undefined;
+  close(code: CloseCode, reason: string): void;
+}
+
+/** Decides which gateway of a cluster handles a message. */
+export interface MessageRouter<Connection> {
+  /**
+   * @param handle handles the message on this gateway, and returns its outcome; may throw `Elsewhere`
+   * @returns the outcome, once the message has been answered
+   * @throws GatewayError that has not been sent yet
+   */
+  route(connection: Connection, frame: Buffer, decoded: DecodedMessage, handle: () => Promise<string>): Promise<string>;
+}
+
+export interface MessagePipelineOptions<Connection> {
+  handlers: Handlers<Call<SessionRuntime, Connection>>;
+  sessions: SessionFinder<SessionRuntime>;
+  lifecycle: Lifecycle;
+  tracing: Tracing;
+  log: Logger;
+  onOutcome: (outcome: MessageOutcome) => void;
+  /** Records messages that were rejected for lack of a permission. */
+  denials: Pick<Denials, "add">;
+  /** Absent if the gateway is alone. */
+  router?: MessageRouter<Connection> | undefined;
+}
+
+/** Fields of a message that the error echoes. */
+interface Addressee {
+  ref?: string;
+  messageType?: string;
+  sessionId?: string;
+}
+
+/**
+ * Processes client messages: decode, authenticate, limit the rate, authorize, handle, reply. The event log commits and publishes.
+ * Messages of one connection are handled one after the other, so replies arrive in order.
+ */
+export class MessagePipeline<Connection extends MessageConnection> {
+  readonly #options: MessagePipelineOptions<Connection>;
+
+  constructor(options: MessagePipelineOptions<Connection>) {
+    this.#options = options;
+  }
+
+  /** Handles one frame. Resolves with its outcome when it has been answered; never rejects. @param arrivedAt time on the clock of `performance.now()` */
+  async receive(connection: Connection, frame: Buffer, isBinary: boolean, arrivedAt: number): Promise<string> {
+    const start = performance.now();
+    const decoded = decode(frame, isBinary);
+    const type = "row" in decoded ? decoded.row.type : "";
+    const rateLimit = connection.admit(type, arrivedAt);
+    const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });
+    const outcome =
+      "refusal" in decoded ? this.#refuse(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
+    span.end(outcome === "ok" ? undefined : outcome);
+    this.#options.onOutcome({ type, outcome, durationMs: performance.now() - start });
+    if (rateLimit.kind === "flooding") connection.close(CLOSE_CODES.FLOODING, "The connection exceeded the message rate for too long.");
+    return outcome;
+  }
+
+  #route(connection: Connection, rateLimit: RateLimitResult, frame: Buffer, decoded: DecodedMessage): Promise<string> {
+    const { router } = this.#options;
+    // Pings must be answered while the database is away, and rejected messages must not load it.
+    if (router === undefined || decoded.row.type === "ping" || rateLimit.kind !== "admitted") {
+      return this.#handle(connection, rateLimit, decoded);
+    }
+    return router
+      .route(connection, frame, decoded, () => this.#handle(connection, rateLimit, decoded))
+      .catch((error: unknown) => {
+        const refusal = toGatewayError(error, () => this.#logFor(connection, decoded.message));
+        return this.#sendError(connection, refusal, addresseeOf(decoded.message));
+      });
+  }
+
+  /** @throws Elsewhere if there is a router */
+  async #handle(connection: Connection, rateLimit: RateLimitResult, { row, message }: DecodedMessage): Promise<string> {
+    const log = () => this.#logFor(connection, message);
+    try {
+      this.#options.lifecycle.check();
+      const { membership } = connection;
+      if (membership === null && !row.beforeAuthentication) {
+        throw new GatewayError("UNAUTHENTICATED", "Authenticate first.");
+      }
+      checkLimit(rateLimit);
+      const session = membership === null ? null : await authorize(row, message, membership, this.#options.sessions);
+      // Drop queued messages if the gateway has closed the connection. If the client has closed it, handle them.
+      if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
+      const { address, clientId: correlationId } = connection;
+      const call = new Call({ membership, connection, session, http: null, address, correlationId, log });
+      if (session !== null) session.runningRequests++;
+      try {
+        const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
+        if (message.ref !== undefined) reply.ref = message.ref;
+        const sending = connection.reply(row.serializeReply(reply as never));
+        if (sending !== undefined) await sending;
+      } catch (error) {
+        throw await unlessDeleted(error, session);
+      } finally {
+        if (session !== null) session.runningRequests--;
+        call.replied();
+      }
+      return "ok";
+    } catch (error) {
+      if (error instanceof Elsewhere && this.#options.router !== undefined) throw error;
+      const refusal = toGatewayError(error, log);
+      const { membership, address, clientId } = connection;
+      if (refusal.code === "FORBIDDEN" && membership !== null) {
+        this.#options.denials.add({ membership, address, correlationId: clientId, action: message.type });
+      }
+      return this.#sendError(connection, refusal, addresseeOf(message));
+    }
+  }
+
+  #logFor({ clientId, address, membership }: Connection, message: DecodedMessage["message"]): Logger {
+    return this.#options.log.child({
+      clientId,
+      address,
+      ...(membership === null ? {} : { tenantId: membership.tenantId, userId: membership.userId }),
+      ...addresseeOf(message),
+    });
+  }
+
+  #refuse(connection: Connection, rateLimit: RateLimitResult, { refusal, ...addressee }: Undecodable): string {
+    try {
+      checkLimit(rateLimit);
+    } catch (limited) {
+      return this.#sendError(connection, limited as GatewayError, addressee);
+    }
+    return this.#sendError(connection, refusal, addressee);
+  }
+
+  #sendError(connection: Connection, { code, message, data }: GatewayError, addressee: Addressee): string {
+    connection.send(serializeError({ ...addressee, ...data, code, message }));
+    return code;
+  }
+}
+
+function checkLimit(rateLimit: RateLimitResult): void {
+  if (rateLimit.kind === "admitted") return;
+  throw new GatewayError("RATE_LIMITED", "Too many messages.", { retryAfterMs: rateLimit.retryAfterMs });
+}
+
+function addresseeOf({ type, ref, sessionId }: DecodedMessage["message"]): Addressee {
+  return { messageType: type, ...(ref === undefined ? {} : { ref }), ...(sessionId === undefined ? {} : { sessionId }) };
+}

@@ -1,0 +1,21 @@
+import type { IncomingHttpHeaders } from "node:http";
+import { checkIfMatch, includesEtag } from "../../core/request/etag.ts";
+import type { HttpReply } from "./operation-pipeline.ts";
+
+const READS: ReadonlySet<string> = new Set(["GET", "HEAD"]);
+/** Statuses of complete and partial contents. */
+const FOUND: ReadonlySet<number> = new Set([200, 206]);
+
+/**
+ * Evaluates the preconditions of a read in the order of RFC 9110 section 13.2.2: `If-Match`, then `If-None-Match`. Returns 304 if the
+ * client has the current version. Pure.
+ *
+ * @throws GatewayError VERSION_CONFLICT
+ */
+export function conditionalRead(method: string, headers: IncomingHttpHeaders, reply: HttpReply): HttpReply {
+  const { etag, "content-type": _type, "content-length": _length, "content-range": _range, ...kept } = reply.headers;
+  if (!READS.has(method) || !FOUND.has(reply.status) || etag === undefined) return reply;
+  checkIfMatch(headers["if-match"], etag, "The resource");
+  const known = headers["if-none-match"];
+  return known !== undefined && includesEtag(known, etag) ? { status: 304, headers: { ...kept, etag }, body: "" } : reply;
+}

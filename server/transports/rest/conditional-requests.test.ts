@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+
+test("a read is answered by its conditions", async () => {
+  const gateway = await startTestGateway();
+  const path = `/api/v1/sessions/${await (await gateway.connect()).createSession()}`;
+  const ask = (headers: Record<string, string>, method = "GET") => gateway.request(method, path, { headers });
+  const fresh = await ask({});
+  const etag = fresh.headers.get("etag") ?? "";
+  for (const listed of [etag, `W/${etag}`, `"0", ${etag}`, "*"]) {
+    for (const method of ["GET", "HEAD"]) {
+      const known = await ask({ "if-none-match": listed }, method);
+      expect([listed, known.status, await known.text()]).toEqual([listed, 304, ""]);
+      expect(known.headers.get("etag")).toBe(etag);
+      expect(known.headers.get("vary")).toBe(fresh.headers.get("vary"));
+      expect(known.headers.has("content-type")).toBe(false);
+    }
+    expect((await ask({ "if-match": listed })).status).toBe(200);
+  }
+  expect((await ask({ "if-none-match": '"0"' })).status).toBe(200);
+  expect(await (await ask({ "if-match": '"0"' })).json()).toMatchObject({ status: 409, code: "VERSION_CONFLICT" });
+  // If-Match comes first.
+  expect((await ask({ "if-match": '"0"', "if-none-match": etag })).status).toBe(409);
+  expect((await ask({ "if-match": etag, "if-none-match": etag })).status).toBe(304);
+});
+
+test("a change is made only as its conditions say", async () => {
+  const gateway = await startTestGateway();
+  const path = `/api/v1/sessions/${await (await gateway.connect()).createSession()}`;
+  const rename = (name: string, headers: Record<string, string>) => gateway.request("PATCH", path, { headers, body: { name } });
+  const nameNow = async () => ((await (await gateway.request("GET", path)).json()) as { name: string }).name;
+  const first = await rename("one", { "if-match": "*" });
+  const etag = first.headers.get("etag") ?? "";
+  expect((await rename("two", { "if-match": `"0", W/${etag}` })).status).toBe(200);
+  for (const headers of [{ "if-match": etag }, { "if-match": etag, "if-none-match": "*" }]) {
+    expect(await (await rename("late", headers)).json()).toMatchObject({ status: 409, code: "VERSION_CONFLICT" });
+  }
+  expect(await (await rename("new", { "if-none-match": "*" })).json()).toMatchObject({ status: 412, code: "PRECONDITION_FAILED" });
+  expect(await nameNow()).toBe("two");
+  expect((await rename("three", { "if-none-match": etag })).status).toBe(200);
+  expect((await gateway.request("DELETE", path, { headers: { "if-none-match": "*" } })).status).toBe(412);
+  expect(await nameNow()).toBe("three");
+});

@@ -1,0 +1,130 @@
+import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { GatewayError } from "../../core/request/gateway-error.ts";
+import { requestIdOf } from "../http/request-id.ts";
+import type { ReverseProxies } from "../http/reverse-proxies.ts";
+import { nothingHere } from "../http/send-problem.ts";
+import { readDocsFile } from "./docs-files.ts";
+
+const PREFIX = "/docs";
+/** Path of the interactive REST reference. */
+const REST_PREFIX = `${PREFIX}/rest`;
+/** Path of the OpenAPI document, relative to the interactive reference. */
+const OPENAPI = "../../api/v1/openapi.json";
+/** Start of links and script addresses within the reference. */
+const LINK = /(?<=(?:href|src)=")\/(?=docs)/g;
+/** Address of the gateway in the examples of the start page. */
+const EXAMPLE_ADDRESS = "http://127.0.0.1:8080";
+const GENERATED = new URL("../../../generated/", import.meta.url);
+/** Content security policy of the reference: text, styles, and a script that searches it. */
+const REFERENCE_POLICY = policy({
+  "script-src": "'self'",
+  "style-src": "'self'",
+  "img-src": "data:",
+  "connect-src": "'self'",
+  "base-uri": "'none'",
+  "form-action": "'none'",
+});
+/** Content security policy of the interactive reference: one script and its styles; requests go to this gateway only. */
+const REST_POLICY = policy({
+  "script-src": "'self' 'unsafe-inline'",
+  "style-src": "'self' 'unsafe-inline'",
+  "img-src": "'self' data:",
+  "font-src": "'self' data:",
+  "connect-src": "'self'",
+  "base-uri": "'self'",
+});
+
+/** Header that links the interactive reference to the start page. The page's own style sheet needs its height. */
+const REST_HEADER = `<style>
+:root { --scalar-custom-header-height: 3rem; }
+#start { position: sticky; top: 0; z-index: 10; display: flex; align-items: center; height: 3rem; padding: 0 1rem; background: var(--scalar-background-2); font: 600 1rem system-ui, sans-serif; }
+#start a { color: var(--scalar-color-1); }
+</style>
+<header id="start"><a href="../../docs">Diminuendo: all documentation</a></header>`;
+
+/** Responds to a request with an error. */
+type Refuse = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
+
+export interface DocsOptions {
+  readonly refuse: Refuse;
+  readonly proxies: ReverseProxies;
+}
+
+/** The musical sign for "growing softer". */
+const ICON = `data:image/svg+xml,${encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path d="M2 4L14 8L2 12" fill="none" stroke="#888" stroke-width="1.5"/></svg>')}`;
+
+/**
+ * Serves the reference, the machine-readable documents, and the interactive REST reference. The latter is several megabytes large,
+ * so it is loaded on the first request.
+ */
+export function addDocs(app: FastifyInstance, { refuse, proxies }: DocsOptions): void {
+  let rest: Promise<FastifyInstance> | undefined;
+  const tryRest = async (request: { raw: Parameters<FastifyInstance["routing"]>[0] }, reply: RestReply) => {
+    rest ??= createRestPage(refuse).catch((error: unknown) => {
+      // Retry on the next request.
+      rest = undefined;
+      throw error;
+    });
+    const { routing } = await rest;
+    reply.hijack();
+    reply.raw.setHeader("content-security-policy", REST_POLICY);
+    reply.raw.setHeader("x-content-type-options", "nosniff");
+    routing(request.raw, reply.raw);
+  };
+  // Relative, so that it also works under a path prefix.
+  app.get(REST_PREFIX, (_request, reply) => reply.redirect("rest/", 301));
+  app.get(`${REST_PREFIX}/*`, tryRest);
+  app.get(PREFIX, (request, reply) => sendFile("", request, reply, proxies));
+  app.get(`${PREFIX}/*`, (request, reply) => sendFile((request.params as { "*": string })["*"], request, reply, proxies));
+}
+
+interface RestReply {
+  raw: Parameters<FastifyInstance["routing"]>[1];
+  hijack(): void;
+}
+
+/** @throws GatewayError NOT_FOUND */
+async function sendFile(address: string, { raw }: FastifyRequest, reply: FastifyReply, proxies: ReverseProxies): Promise<FastifyReply> {
+  const file = await readDocsFile(GENERATED, address);
+  if (file === null) throw nothingHere();
+  const { contentType, content } = file;
+  reply.headers({ "content-type": contentType, "content-security-policy": REFERENCE_POLICY, "x-content-type-options": "nosniff" });
+  if (!contentType.startsWith("text/html")) return reply.send(content);
+  const page = content.toString().replaceAll(LINK, proxies.rootFor(raw));
+  return reply.send(page.replaceAll(EXAMPLE_ADDRESS, proxies.urlFor(raw) ?? EXAMPLE_ADDRESS));
+}
+
+async function createRestPage(refuse: Refuse): Promise<FastifyInstance> {
+  const [{ default: Fastify }, { default: reference }] = await Promise.all([import("fastify"), import("@scalar/fastify-api-reference")]);
+  const page = Fastify({ logger: false, genReqId: (request) => requestIdOf(request), frameworkErrors: refuse });
+  page.setErrorHandler((error, request, reply) => refuse(error as FastifyError, request, reply));
+  page.setNotFoundHandler((request, reply) => refuse(nothingHere(), request, reply));
+  page.addHook("onSend", async (_request, reply, payload) => {
+    const isPage = typeof payload === "string" && String(reply.getHeader("content-type")).startsWith("text/html");
+    return isPage ? payload.replace("<body>", `<body>\n${REST_HEADER}`) : payload;
+  });
+  await page.register(reference, {
+    routePrefix: REST_PREFIX,
+    configuration: {
+      url: OPENAPI,
+      pageTitle: "Diminuendo",
+      favicon: ICON,
+      withDefaultFonts: false,
+      telemetry: false,
+      hideClientButton: true,
+      showDeveloperTools: "never",
+      agent: { disabled: true },
+      mcp: { disabled: true },
+    },
+  });
+  await page.ready();
+  return page;
+}
+
+/** Returns a content security policy that allows only the given sources. */
+function policy(allowed: Readonly<Record<string, string>>): string {
+  const all = { "default-src": "'none'", ...allowed, "frame-ancestors": "'none'" };
+  return Object.entries(all)
+    .map(([directive, sources]) => `${directive} ${sources}`)
+    .join("; ");
+}

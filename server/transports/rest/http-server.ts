@@ -1,0 +1,265 @@
+import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import { Readable } from "node:stream";
+import fastifyHelmet from "@fastify/helmet";
+import Fastify, { type FastifyError, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
+import { isSocketIoPath } from "../../../packages/rooms/src/socket-io/path.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Span, Tracing } from "../../core/observability/tracing.ts";
+import { canonicalId } from "../../core/request/authorize.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Answers } from "../../features/notifications/requests/answers.ts";
+import { applyTus } from "../../files/uploads/tus-protocol.ts";
+import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
+import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
+import type { SignIn } from "../../identity/people/auth/sign-in.ts";
+import { SSE_TYPE } from "../../sessions/event-streams.ts";
+import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
+import { CorsPolicy } from "../http/cors.ts";
+import type { OriginPolicy } from "../http/origin-policy.ts";
+import { requestIdOf } from "../http/request-id.ts";
+import type { ReverseProxies } from "../http/reverse-proxies.ts";
+import { nothingHere, sendProblem } from "../http/send-problem.ts";
+import { refuseExpectation, refuseRequest, refuseSocket, refuseTunnel, refuseUnreadable } from "../http/unroutable.ts";
+import { parseJson } from "../pipeline/decode.ts";
+import { addAnswerRoutes } from "./answer-routes.ts";
+import { addConsole } from "./console.ts";
+import { addDocs } from "./docs.ts";
+import { addHookRoutes, type HookReceivers } from "./hook-routes.ts";
+import { OpenResponse } from "./open-response.ts";
+import type { OperationPipeline } from "./operation-pipeline.ts";
+import type { RequestLimits } from "./request-limits.ts";
+import { addFavicon } from "./welcome.ts";
+
+/** Result of a request, for metrics. */
+export interface RequestOutcome {
+  operation: string;
+  status: number;
+  durationMs: number;
+}
+
+export interface HttpServerOptions {
+  /** Accepts the connections. */
+  server: Server;
+  pipeline: Pick<OperationPipeline, "authenticate" | "handle">;
+  acp: AcpRequests;
+  access: OpenAccess;
+  limits: RequestLimits;
+  origins: OriginPolicy;
+  proxies: ReverseProxies;
+  /** Returns how people get a token; null if the gateway requires none. */
+  signIn: () => Promise<SignIn | null>;
+  /** The gateway's own identity provider; null if people sign in elsewhere. */
+  identity: { address(): IdentityAddress } | null;
+  /** Services that send requests to the gateway. */
+  hooks: HookReceivers;
+  /** Answers to agents by links. */
+  answers: Answers;
+  log: Logger;
+  tracing: Tracing;
+  onUpgrade: (request: IncomingMessage, socket: Socket, head: Buffer) => void;
+  /** Handles a request of a Socket.IO client that polls. */
+  onSocketIo: (request: IncomingMessage, response: ServerResponse) => void;
+  onOutcome: (outcome: RequestOutcome) => void;
+}
+
+/** Per-request state. */
+interface Visit {
+  readonly takesBody: boolean;
+  caller: Authenticated | null;
+  readonly response: OpenResponse;
+  span: Span | null;
+  /** Creates the logger of the request. */
+  log: () => Logger;
+}
+
+/** State of each request that is being handled. */
+type Visits = WeakMap<FastifyRequest, Visit>;
+
+/** Replaces Fastify's schema compilers, as no route has a schema. Saves loading 110 modules at startup. */
+const NO_SCHEMA_COMPILERS = { buildValidator: withoutSchemas, buildSerializer: withoutSchemas };
+
+function withoutSchemas(): never {
+  throw new Error("Fastify schemas are not supported: generated code validates requests.");
+}
+
+/** Creates the HTTP server with a route for every endpoint of the spec. */
+export function createHttpServer(options: HttpServerOptions): FastifyInstance {
+  const { origins, proxies } = options;
+  const cors = new CorsPolicy(origins);
+  const visits: Visits = new WeakMap();
+  const refuse = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => {
+    const unrouted = () => options.log.child({ requestId: request.id, method: request.method });
+    sendProblem(error, request, reply, visits.get(request)?.log ?? unrouted);
+  };
+  const app = Fastify({
+    serverFactory: (handler) => {
+      const { server, onUpgrade } = options;
+      const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
+        const error = origins.devModeError(request);
+        if (error !== null) return refuseRequest(request, response, error);
+        request.url = proxies.localUrl(request.url ?? "/");
+        applyTus(request, response);
+        const isSocketIo = isSocketIoPath(request.url);
+        // Clients of Socket.IO often set `withCredentials`. No cookie authenticates them.
+        if (isSocketIo) response.setHeader("access-control-allow-credentials", "true");
+        if (cors.apply(request, response)) return;
+        if (isSocketIo && handle === handler) options.onSocketIo(request, response);
+        else handle(request, response);
+      };
+      const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
+        const error = origins.devModeError(request);
+        if (error === null) onUpgrade(request, socket, head);
+        else refuseSocket(request, socket, error);
+      };
+      return server
+        .on("request", arrive(handler))
+        .on("upgrade", upgrade)
+        .on("connect", refuseTunnel)
+        .on("checkExpectation", arrive(refuseExpectation));
+    },
+    logger: false,
+    // Routes raise this limit once the caller is authenticated.
+    bodyLimit: LIMITS.unauthenticatedFrameBytes,
+    routerOptions: { maxParamLength: 5000 },
+    genReqId: (request) => requestIdOf(request),
+    exposeHeadRoutes: true,
+    schemaController: { compilersFactory: NO_SCHEMA_COMPILERS },
+    frameworkErrors: refuse,
+    clientErrorHandler: (error, socket) => refuseUnreadable(error, socket, cors),
+  });
+  app.removeAllContentTypeParsers();
+  app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body, done) => {
+    // An empty body in chunks is recognized only here.
+    if (body.length === 0 && visits.get(request)?.takesBody === false) return done(null, undefined);
+    const value = parseJson(body as Buffer);
+    if (value instanceof GatewayError) done(value);
+    else done(null, value);
+  });
+  app.setErrorHandler((error, request, reply) => refuse(error as FastifyError, request, reply));
+  app.setNotFoundHandler((request, reply) => refuse(nothingHere(), request, reply));
+  for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, visits, options);
+  addConsole(app, options);
+  addFavicon(app);
+  addDocs(app, { refuse, proxies });
+  app.register(async (hooks) => addHookRoutes(hooks, options.hooks));
+  app.register(async (links) => addAnswerRoutes(links, options.answers, proxies));
+  const { identity } = options;
+  if (identity !== null) {
+    app.register(async (auth) => {
+      const { addIdentityRoutes } = await import("./identity-routes.ts");
+      addIdentityRoutes(auth, { proxies, identity });
+    });
+  }
+  app.register(async (api) => {
+    await api.register(fastifyHelmet, {
+      contentSecurityPolicy: { directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] } },
+      // Under a path prefix the host is shared, and its subdomains may still need plain HTTP.
+      strictTransportSecurity: { includeSubDomains: false },
+    });
+    for (const row of ROUTES.filter((one) => one.authenticated && !isUpload(one))) addRoute(api, row, visits, options);
+    await api.register(async (uploads) => {
+      // The pipeline reads the body, after it has authorized the caller.
+      uploads.removeAllContentTypeParsers();
+      uploads.addContentTypeParser("*", (_request, _payload, done) => done(null));
+      for (const row of ROUTES.filter(isUpload)) addRoute(uploads, row, visits, options);
+    });
+    addAcp(api, { binding: options.acp, refuse, onOutcome: options.onOutcome });
+  });
+  return app;
+}
+
+function addRoute(app: FastifyInstance, row: RouteRow, visits: Visits, options: HttpServerOptions): void {
+  const { pipeline, access, limits, proxies, onOutcome } = options;
+  app.route({
+    method: row.method as "GET",
+    url: row.path,
+    ...(row.authenticated ? { bodyLimit: LIMITS.frameBytes } : {}),
+    onRequest: async (request, reply) => {
+      const visit = begin(row, request, new OpenResponse(reply.raw), options);
+      visits.set(request, visit);
+      // Many clients send a content type with every request. Without a body, it has no meaning.
+      if (!visit.takesBody && isWithoutBody(request.headers)) delete request.headers["content-type"];
+      visit.caller = await pipeline.authenticate(row, request.headers, proxies.callerOf(request.raw));
+      if (visit.caller === null || reply.raw.closed) return;
+      // The limits are those of a tenant.
+      const counting = row.forOperators ? null : limits.count(row.requestClass, visit.caller.membership);
+      const counted = counting instanceof Promise ? await counting : counting;
+      if (reply.raw.closed) return;
+      if (counted !== null) reply.headers(counted.headers);
+      if (counted !== null && counted.refusal !== null) throw counted.refusal;
+      // A request may take longer than its token is valid, as large uploads do.
+      access.hold(visit.response, { ...visit.caller, expiresAt: null }, row.permission);
+      reply.raw.once("close", () => access.release(visit.response));
+    },
+    onResponse: async (request, reply) => {
+      visits.get(request)?.span?.end(reply.statusCode >= 500 ? String(reply.statusCode) : undefined);
+      onOutcome({ operation: row.operation, status: reply.statusCode, durationMs: reply.elapsedTime });
+    },
+    handler: async (request, reply) => {
+      const { caller, response, log } = visits.get(request) as Visit;
+      response.checkAccess();
+      const { method, url, params, query, headers, body } = request;
+      const baseUrl = proxies.publicUrl ?? proxies.prefixOf(request.raw);
+      const address = proxies.callerOf(request.raw);
+      const { closed } = response;
+      const end = () => response.end();
+      const gatewayUrl = proxies.urlFor(request.raw) ?? baseUrl;
+      const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl };
+      const input = { ...target, closed, end, address, requestId: request.id };
+      const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, log);
+      try {
+        // A stream of events would go on for ever. A download ends by itself.
+        const isEndless = answer.headers["content-type"]?.startsWith(SSE_TYPE) ?? false;
+        if (isEndless && caller !== null && !reply.raw.closed) access.hold(response, caller, row.permission);
+        reply.code(answer.status).headers({ ...answer.headers, "x-request-id": request.id });
+        const { location } = answer.headers;
+        if (location !== undefined) reply.header("location", `${proxies.prefixOf(request.raw)}${location}`);
+        if (answer.status === 304) return reply.send();
+        if (answer.stream === undefined) return reply.send(answer.body);
+        // Do not read a stream only to discard it.
+        return reply.send(method === "HEAD" ? Readable.from([]) : Readable.from(answer.stream, { objectMode: false }));
+      } finally {
+        // Run the after-reply callbacks now; do not wait for the client to read the response.
+        replied();
+      }
+    },
+  });
+}
+
+function isUpload({ takesFiles, takesBytes }: RouteRow): boolean {
+  return takesFiles || takesBytes;
+}
+
+function isWithoutBody(headers: IncomingHttpHeaders): boolean {
+  return headers["transfer-encoding"] === undefined && Number(headers["content-length"] ?? 0) === 0;
+}
+
+/** Starts the trace and the log of a request. */
+function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { log, tracing, proxies }: HttpServerOptions): Visit {
+  const visit: Visit = {
+    takesBody: row.validators.body !== undefined || isUpload(row),
+    caller: null,
+    response,
+    span: row.authenticated ? startSpan(row, request, tracing) : null,
+    log: () => {
+      const membership = visit.caller?.membership;
+      const { sessionId } = request.params as { sessionId?: string };
+      return log.child({
+        requestId: request.id,
+        operation: row.operation,
+        address: proxies.callerOf(request.raw),
+        ...(membership === undefined ? {} : { tenantId: membership.tenantId, userId: membership.userId }),
+        ...(sessionId === undefined ? {} : { sessionId: canonicalId(sessionId) }),
+      });
+    },
+  };
+  return visit;
+}
+
+function startSpan({ method, path }: RouteRow, request: FastifyRequest, tracing: Tracing): Span {
+  const attributes = { "http.request.method": method, "http.route": path, "diminuendo.request_id": request.id };
+  return tracing.start(`${method} ${path}`, attributes, request.headers);
+}

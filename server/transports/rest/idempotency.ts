@@ -1,0 +1,194 @@
+import { createHash, randomUUID } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
+import { type Membership, OperatorAccess } from "../../core/request/membership.ts";
+import type { DatabaseName } from "../../core/storage/database-pool.ts";
+import { type KeptAnswer, storeAnswer } from "../../core/storage/kept-answer.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+
+/**
+ * Suggested delay before a request is repeated whose key another gateway holds, in ms. That one may have crashed: the two retries that an
+ * SDK has left must outlast the default `TAKEOVER_TIME`.
+ */
+const ELSEWHERE_RETRY_MS = 4000;
+
+/** A response that is stored with its key. */
+export interface Answer {
+  status: number;
+  headers: Readonly<Record<string, string>>;
+  body: string;
+}
+
+/** A request with an `Idempotency-Key`. */
+export interface IdempotentRequest {
+  readonly membership: Membership;
+  readonly key: string;
+  /** Unix milliseconds. */
+  begunAt: number;
+  /** Answer that the handler returns after it has stored it with its change, or what may be stored of it. */
+  kept: Answer | undefined;
+}
+
+/** Logs a failure that is not reported to the client. */
+type Warn = (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+
+interface StoredRow {
+  fingerprint: string;
+  status: number | null;
+  /** Headers of the answer. While there is none, the ID of the gateway that handles the request; null if it is alone. */
+  headers: string | null;
+  /** Body of the answer. While there is none, the ID of the resource that the request creates. */
+  body: string | null;
+}
+
+/** Replays the stored response when a request is repeated with the same `Idempotency-Key`. */
+export class Idempotency {
+  readonly #storage: Storage;
+  readonly #gateways: Pick<Gateways, "id" | "isGone">;
+  readonly #now: () => number;
+  readonly #warn: Warn;
+  /** Keys of the requests that are being handled here. Other unfinished ones are being handled by another gateway, or were interrupted by a kill. */
+  readonly #running = new Set<string>();
+  readonly #claims = new SerialQueue();
+
+  /** @param warn logs keys that could not be stored or released */
+  constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, warn: Warn) {
+    this.#storage = storage;
+    this.#gateways = gateways;
+    this.#now = now;
+    this.#warn = warn;
+  }
+
+  /** Returns the request of a user with a key. */
+  request(membership: Membership, key: string): IdempotentRequest {
+    return { membership, key, begunAt: this.#now(), kept: undefined };
+  }
+
+  /**
+   * Returns the answer of a request as it is stored. In the transaction of the change, it prevents that the change is made again if the
+   * gateway is killed before it answers.
+   *
+   * @param sent the answer that the client gets, if it has secrets that must not be stored
+   */
+  keep(request: IdempotentRequest, answer: Answer, sent = answer): KeptAnswer {
+    request.kept = sent;
+    const { membership, key, begunAt } = request;
+    return { ...answer, userId: membership.userId, key, begunAt };
+  }
+
+  /** Stores the ID of the resource that a request creates. Returns the one from before if the gateway was killed meanwhile. */
+  async resourceId({ membership, key }: IdempotentRequest): Promise<string> {
+    const { userId } = membership;
+    const id = randomUUID();
+    const sql = "UPDATE idempotent_requests SET body = ? WHERE user_id = ? AND key = ? AND status IS NULL AND body IS NULL";
+    const [isNew] = await this.#storage.transact(databaseOf(membership), [{ sql, params: [id, userId, key] }]);
+    return isNew === 1 ? id : ((await this.#read(membership, key))?.body ?? id);
+  }
+
+  /**
+   * Runs a request once for each key of a user. Stores its answer, unless `run` has done so with `keep`.
+   *
+   * @param content method, path and body, which must be the same for each use of the key
+   * @throws GatewayError CONFLICT if the key was used for another request, or while the first request is being handled
+   */
+  async once(request: IdempotentRequest, content: string, run: () => Promise<Answer>): Promise<{ answer: Answer; replayed: boolean }> {
+    const name = JSON.stringify([databaseOf(request.membership), request.membership.userId, request.key]);
+    const fingerprint = createHash("sha256").update(content).digest("hex");
+    const stored = await this.#claims.run(name, async () => {
+      const answer = await this.#claim(request, fingerprint, this.#running.has(name));
+      if (answer === null) this.#running.add(name);
+      return answer;
+    });
+    if (stored !== null) return { answer: stored, replayed: true };
+    try {
+      return { answer: await this.#run(request, run), replayed: false };
+    } finally {
+      this.#running.delete(name);
+    }
+  }
+
+  async #run(request: IdempotentRequest, run: () => Promise<Answer>): Promise<Answer> {
+    const { membership, key } = request;
+    let answer: Answer;
+    try {
+      answer = await run();
+    } catch (error) {
+      // A rejected request changed nothing and may be repeated.
+      await this.#release(membership, key).catch((failure: unknown) => this.#failed(membership, failure));
+      throw error;
+    }
+    if (!isDeepStrictEqual(answer, request.kept)) {
+      // The request was carried out, so respond with success even if the response cannot be stored: an error would cause a retry.
+      await this.#storage
+        .transact(databaseOf(membership), [storeAnswer(this.keep(request, answer))])
+        .catch((failure: unknown) => this.#failed(membership, failure));
+    }
+    return answer;
+  }
+
+  #failed({ tenantId }: Membership, error: unknown): void {
+    this.#warn(tenantId, "", "failed to store or release an Idempotency-Key", error);
+  }
+
+  /** Claims a key, or returns its stored response. @param isRunning whether a request with this key is being handled */
+  async #claim(request: IdempotentRequest, fingerprint: string, isRunning: boolean): Promise<Answer | null> {
+    const { membership, key, begunAt } = request;
+    const { tenantId, userId } = membership;
+    const database = databaseOf(membership);
+    const own = this.#gateways.id || null;
+    const [, claimed] = await this.#storage.transact(database, [
+      { sql: "DELETE FROM idempotent_requests WHERE created_at < ?", params: [begunAt - LIMITS.idempotencyTime] },
+      {
+        sql: "INSERT OR IGNORE INTO idempotent_requests (user_id, key, fingerprint, headers, created_at) VALUES (?, ?, ?, ?, ?)",
+        params: [userId, key, fingerprint, own, begunAt],
+      },
+    ]);
+    if (claimed === 1) return null;
+    if (isRunning) throw stillRunning();
+    let row = await this.#read(membership, key);
+    if (row?.status === null) {
+      // The answer may still be in the journal.
+      await this.#storage.applyJournal({ tenantId });
+      row = await this.#read(membership, key);
+    }
+    // Another gateway has released the key meanwhile.
+    if (row === undefined) return this.#claim(request, fingerprint, false);
+    if (row.status === null) {
+      const handler = row.headers;
+      if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler)))
+        throw stillRunning({ retryAfterMs: ELSEWHERE_RETRY_MS });
+      // Only the same request creates the same resource.
+      const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, headers = ?, created_at = ?
+                   WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS ?`;
+      const params = [fingerprint, fingerprint, own, begunAt, userId, key, handler];
+      const [taken] = await this.#storage.transact(database, [{ sql, params }]);
+      return taken === 1 ? null : this.#claim(request, fingerprint, false);
+    }
+    if (row.fingerprint !== fingerprint) throw new GatewayError("CONFLICT", "This Idempotency-Key was used for another request.");
+    return { status: row.status, headers: JSON.parse(row.headers ?? "{}") as Record<string, string>, body: row.body ?? "" };
+  }
+
+  async #read(membership: Membership, key: string): Promise<StoredRow | undefined> {
+    const sql = "SELECT * FROM idempotent_requests WHERE user_id = ? AND key = ?";
+    const [row] = await this.#storage.query<StoredRow & Record<string, never>>(databaseOf(membership), sql, [membership.userId, key]);
+    return row;
+  }
+
+  async #release(membership: Membership, key: string): Promise<void> {
+    await this.#storage.transact(databaseOf(membership), [
+      { sql: "DELETE FROM idempotent_requests WHERE user_id = ? AND key = ? AND status IS NULL", params: [membership.userId, key] },
+    ]);
+  }
+}
+
+function stillRunning(data: GatewayErrorData = {}): GatewayError {
+  return new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.", data);
+}
+
+/** Returns the database with the keys of a caller. Requests of operators belong to no tenant. */
+function databaseOf(membership: Membership): DatabaseName {
+  return membership instanceof OperatorAccess ? { kind: "platform" } : { kind: "registry", tenantId: membership.tenantId };
+}

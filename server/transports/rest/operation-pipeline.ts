@@ -1,0 +1,292 @@
+import type { IncomingHttpHeaders } from "node:http";
+import type { Operations } from "../../../generated/gateway/operations.ts";
+import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
+import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
+import { explain, type Validator } from "../../../generated/runtime/validation.ts";
+import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
+import { Call, type HttpContext } from "../../core/request/call.ts";
+import { currentOrigin } from "../../core/request/current-origin.ts";
+import { checkIfMatch, includesEtag } from "../../core/request/etag.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import type { Denials } from "../../features/audit/denials.ts";
+import type { Authenticated } from "../../identity/people/access/open-access.ts";
+import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
+import type { Subscriber } from "../../sessions/log/broadcaster.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { unlessDeleted } from "../../sessions/session-not-found.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { STREAM_HEADERS } from "../http/stream-headers.ts";
+import type { Lifecycle } from "../pipeline/lifecycle.ts";
+import { conditionalRead } from "./conditional-read.ts";
+import type { Answer, Idempotency, IdempotentRequest } from "./idempotency.ts";
+
+/** An HTTP request. */
+export interface HttpRequest {
+  method: string;
+  url: string;
+  params: unknown;
+  query: unknown;
+  headers: IncomingHttpHeaders;
+  /** Parsed JSON; undefined if there is no body. */
+  body: unknown;
+  /** The body of a request with files or bytes, which is read only after the caller was authorized. */
+  form: AsyncIterable<Uint8Array>;
+  baseUrl: HttpContext["baseUrl"];
+  gatewayUrl: HttpContext["gatewayUrl"];
+  closed: HttpContext["closed"];
+  end: HttpContext["end"];
+  /** IP address of the client. */
+  address: string;
+  requestId: string;
+  /** Whether the client is connected to another gateway. */
+  isRelayed?: boolean;
+}
+
+/** Response to a request: a complete one, or a stream of bytes. */
+export type HttpReply = (Answer & { stream?: undefined }) | { status: number; headers: Record<string, string>; stream: ByteStream };
+
+/** A handled request. Call `replied` once the response is sent. */
+export interface Handled {
+  reply: HttpReply;
+  replied: () => void;
+}
+
+export interface OperationPipelineOptions {
+  operations: Operations<SessionCall>;
+  authenticator: Authenticator;
+  /** Whether requests need no token. */
+  devMode: boolean;
+  sessions: SessionFinder<SessionRuntime>;
+  lifecycle: Lifecycle;
+  gate: Pick<TenantGate, "track">;
+  idempotency: Idempotency;
+  /** Records requests that were rejected for lack of a permission. */
+  denials: Pick<Denials, "add">;
+  /**
+   * Receives the files of a form. `discard` removes those that the handler has not moved.
+   *
+   * @param operation name of the endpoint, which decides on the limits
+   */
+  receiveFiles: (form: AsyncIterable<Uint8Array>, contentType: string | undefined, operation: string) => Promise<ReceivedForm>;
+}
+
+interface ReceivedForm {
+  readonly files: readonly ReceivedFile[];
+  discard(): Promise<void>;
+}
+
+/** Beginning of the path in the details of an error, by location of the parameter. */
+const PLACES = { path: "/path", query: "/query", header: "/headers" } as const;
+const JSON_TYPE = "application/json; charset=utf-8";
+
+/**
+ * Processes HTTP requests: authenticate, decode, authorize, handle, reply. Request bodies are parsed only after authentication.
+ *
+ * `RequestLimits` counts requests before. Also limited are the messages of a connection to `/ws` (`messagesPerWindow`), and failed attempts
+ * to authenticate on both surfaces.
+ */
+export class OperationPipeline {
+  readonly #options: OperationPipelineOptions;
+
+  constructor(options: OperationPipelineOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Authenticates the caller.
+   *
+   * @throws GatewayError SHUTTING_DOWN, UNAUTHENTICATED, AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
+   */
+  async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
+    if (!row.authenticated) return null;
+    this.#options.lifecycle.check();
+    const token = /^Bearer (.+)$/i.exec(headers.authorization ?? "")?.[1];
+    if (token === undefined && !this.#options.devMode) {
+      throw new GatewayError("UNAUTHENTICATED", "Send a token: Authorization: Bearer <token>.");
+    }
+    const { authenticator } = this.#options;
+    if (row.forOperators) return authenticator.operator(token ?? "", address);
+    // A public endpoint is open to everybody with a token, also to those who are not members.
+    return row.isPublic ? authenticator.identify(token ?? "", address) : authenticator.authenticate(token ?? "", address);
+  }
+
+  /**
+   * Handles an authenticated request.
+   *
+   * @throws GatewayError
+   */
+  async handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
+    try {
+      const running = this.#run(row, request, membership, log);
+      return await (membership === null || row.forOperators ? running : this.#options.gate.track(membership.tenantId, running));
+    } catch (error) {
+      if (membership !== null && error instanceof GatewayError && error.code === "FORBIDDEN") {
+        const { address, requestId: correlationId } = request;
+        this.#options.denials.add({ membership, address, correlationId, action: row.operation });
+      }
+      throw error;
+    }
+  }
+
+  async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
+    const input = decodeInput(row, request);
+    const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
+    const { closed, end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;
+    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, log, isRelayed };
+    const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
+    const { idempotency } = this.#options;
+    const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);
+    const call = new Call<SessionRuntime, Subscriber>({
+      membership,
+      connection: null,
+      session,
+      http,
+      address,
+      correlationId: requestId,
+      ...(idempotent === null
+        ? {}
+        : {
+            idempotent: {
+              keep: (answer, sent = answer) => idempotency.keep(idempotent, completeReply(row, answer), completeReply(row, sent)),
+              resourceId: () => idempotency.resourceId(idempotent),
+            },
+          }),
+      log,
+    });
+    let form: ReceivedForm | null = null;
+    if (session !== null) session.runningRequests++;
+    try {
+      if (row.takesFiles) form = await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation);
+      if (form !== null) input["body"] = form.files;
+      if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
+      await this.#checkNoneMatch(row, request, input, call);
+      const reply = conditionalRead(request.method, request.headers, await this.#answer(row, request, input, call, idempotent));
+      return { reply, replied: () => call.replied() };
+    } catch (error) {
+      // Run the after-reply callbacks even if the request fails.
+      call.replied();
+      throw await unlessDeleted(error, session);
+    } finally {
+      if (session !== null) session.runningRequests--;
+      await form?.discard();
+    }
+  }
+
+  async #answer(
+    row: RouteRow,
+    request: HttpRequest,
+    input: Record<string, unknown>,
+    call: SessionCall,
+    idempotent: IdempotentRequest | null,
+  ): Promise<HttpReply> {
+    if (idempotent === null) return toReply(row, await this.#handle(row, input, call));
+    const files = row.takesFiles ? (input["body"] as readonly ReceivedFile[]).map(({ path: _, ...file }) => file) : undefined;
+    const same = `${request.method} ${request.url}\n${JSON.stringify(files ?? request.body ?? requestHeaders(row, input))}`;
+    const { answer, replayed } = await this.#options.idempotency.once(idempotent, same, async () =>
+      completeReply(row, await this.#handle(row, input, call)),
+    );
+    return { ...answer, headers: { ...answer.headers, ...(replayed ? { "idempotency-replayed": "true" } : {}) } };
+  }
+
+  /**
+   * Checks the `If-None-Match` header of a write. Fails if the resource has one of the given tags, or exists at all with `*`.
+   *
+   * @throws GatewayError PRECONDITION_FAILED, VERSION_CONFLICT
+   */
+  async #checkNoneMatch(row: RouteRow, { headers }: HttpRequest, input: object, call: SessionCall): Promise<void> {
+    const listed = headers["if-none-match"];
+    if (listed === undefined || !row.parameters.some(({ wireName }) => wireName === "if-none-match")) return;
+    const reading = ROUTES.find(({ method, path }) => method === "GET" && path === row.path);
+    if (reading === undefined) return;
+    const current = await this.#handle(reading, input, call).catch((error: unknown) => {
+      if (error instanceof GatewayError && error.code === "NOT_FOUND") return null;
+      throw error;
+    });
+    const etag = current?.headers?.["etag"];
+    if (etag === undefined || !includesEtag(listed, etag)) return;
+    // It comes first when both fail.
+    checkIfMatch(headers["if-match"], etag, "The resource");
+    throw new GatewayError("PRECONDITION_FAILED", "The resource exists in a version that If-None-Match excludes. Nothing was changed.");
+  }
+
+  async #handle(row: RouteRow, input: object, call: SessionCall): Promise<OperationResult> {
+    try {
+      const handle = () => row.handle(this.#options.operations, input, call);
+      // Requests without a caller change no configuration.
+      return await (row.authenticated ? currentOrigin.run(call.origin, handle) : handle());
+    } catch (error) {
+      throw placed(row, error);
+    }
+  }
+}
+
+/** Returns the headers that describe what a request without a body creates, as those of a resumable upload do; null if it has none. */
+function requestHeaders({ parameters }: RouteRow, input: Record<string, unknown>): unknown[] | null {
+  const headers = parameters.filter(({ in: place, wireName }) => place === "header" && wireName.startsWith("upload-"));
+  return headers.length === 0 ? null : headers.map(({ name }) => input[name]);
+}
+
+/** Maps the paths in an error's details from fields of the input to locations in the request. */
+function placed({ parameters }: RouteRow, error: unknown): unknown {
+  if (!(error instanceof GatewayError) || error.data.details === undefined) return error;
+  const details = error.data.details.map(({ path, message }) => {
+    const parameter = parameters.find(({ name }) => path === `/${name}`);
+    return { path: parameter === undefined ? `/body${path}` : `${PLACES[parameter.in]}/${parameter.wireName}`, message };
+  });
+  return new GatewayError(error.code, error.message, { ...error.data, details });
+}
+
+/** Validates parameters and body, and combines them to the input of the handler. */
+function decodeInput(row: RouteRow, { params, query, headers, body }: HttpRequest): Record<string, unknown> {
+  // Validators modify their input: they add defaults and convert text to numbers.
+  const places = {
+    path: { ...(params as object) } as Record<string, unknown>,
+    query: { ...(query as object) } as Record<string, unknown>,
+    header: { ...headers } as Record<string, unknown>,
+  };
+  // Some clients send an empty Last-Event-ID until they have received an event with an id.
+  if (places.header["last-event-id"] === "") delete places.header["last-event-id"];
+  for (const place of ["path", "query", "header"] as const) check(row.validators[place], places[place], PLACES[place]);
+  const input: Record<string, unknown> = {};
+  for (const { name, wireName, in: place } of row.parameters) {
+    const value = places[place][wireName];
+    if (value !== undefined) input[name] = value;
+  }
+  if (row.validators.body !== undefined) {
+    check(row.validators.body, body, "/body");
+    input["body"] = body;
+  }
+  return input;
+}
+
+function check(validate: Validator | undefined, value: unknown, place: string): void {
+  if (validate === undefined || validate(value)) return;
+  const details = explain(validate.errors).map(({ path, message }) => ({ path: `${place}${path}`, message }));
+  throw new GatewayError("INVALID_MESSAGE", "The request does not match its schema.", { details });
+}
+
+/** Converts the result of an idempotent operation, whose answer is stored. */
+function completeReply(row: RouteRow, result: OperationResult): Answer {
+  const reply = toReply(row, result);
+  if (reply.stream !== undefined) throw new Error(`${row.operation} answers with a stream and cannot be idempotent.`);
+  return reply;
+}
+
+function toReply(row: RouteRow, { status, headers = {}, contentType, body }: OperationResult): HttpReply {
+  if (contentType !== undefined) {
+    return { status, headers: { ...STREAM_HEADERS, ...headers, "content-type": withCharset(contentType) }, stream: body as ByteStream };
+  }
+  if (body === undefined) return { status, headers, body: "" };
+  const serialize = row.serializers[status];
+  const text = serialize ? serialize(body as never) : JSON.stringify(body);
+  return { status, headers: { ...headers, "content-type": JSON_TYPE }, body: wellFormedJson(text) };
+}
+
+/** Adds the charset to text types, whose default depends on the client. */
+function withCharset(contentType: string): string {
+  return contentType.startsWith("text/") ? `${contentType}; charset=utf-8` : contentType;
+}

@@ -1,0 +1,77 @@
+import type { RouteRow } from "../../../generated/gateway/routes.ts";
+import type { RateLimitConfig } from "../../core/config/rate-limits.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import type { Gateways, WindowCount } from "../../core/util/gateways.ts";
+
+type RequestClass = RouteRow["requestClass"];
+
+/** Length of the window in which requests are counted, in ms. */
+const WINDOW_MS = 60_000;
+const UNLIMITED = Number.POSITIVE_INFINITY;
+
+/** Result of a counted request. */
+export interface RequestCount {
+  /** `RateLimit` and `RateLimit-Policy`. */
+  readonly headers: Readonly<Record<string, string>>;
+  /** Error for a request beyond the limit; null if it is within. */
+  readonly refusal: GatewayError | null;
+}
+
+/** Maximum numbers of requests in a window by class; null for no limit. */
+export type Limits = Readonly<Record<RequestClass, number | null>>;
+
+/** Limits the REST requests of each caller by class. API keys count for themselves. In a cluster, the requests to all gateways count. */
+export class RequestLimits {
+  readonly #limits: Limits;
+  readonly #tenants: { of(tenantId: string): Limits };
+  readonly #now: () => number;
+  readonly #gateways: Gateways;
+  /** Requests to this gateway by class and caller. All callers have the same windows. */
+  #counts = new Map<string, number>();
+  #windowEnd = 0;
+
+  /**
+   * @param tenants limits that tenants set for their callers. The lower one applies
+   * @param now returns Unix milliseconds
+   */
+  constructor(
+    { readLimit, writeLimit, expensiveLimit }: RateLimitConfig,
+    tenants: { of(tenantId: string): Limits },
+    now: () => number,
+    gateways: Gateways,
+  ) {
+    this.#gateways = gateways;
+    this.#tenants = tenants;
+    this.#limits = { read: readLimit, write: writeLimit, expensive: expensiveLimit };
+    this.#now = now;
+  }
+
+  /** Counts a request. Returns null if its class has no limit, and a promise only in a cluster. */
+  count(requestClass: RequestClass, { tenantId, actor }: Membership): RequestCount | Promise<RequestCount> | null {
+    const limit = Math.min(this.#limits[requestClass] ?? UNLIMITED, this.#tenants.of(tenantId)[requestClass] ?? UNLIMITED);
+    if (limit === UNLIMITED) return null;
+    const now = this.#now();
+    if (now >= this.#windowEnd || now < this.#windowEnd - WINDOW_MS) {
+      this.#counts = new Map();
+      this.#windowEnd = now + WINDOW_MS;
+    }
+    const key = `${requestClass} ${tenantId} ${actor}`;
+    const count = (this.#counts.get(key) ?? 0) + 1;
+    this.#counts.set(key, count);
+    const own = { count, leftMs: this.#windowEnd - now };
+    if (!this.#gateways.isCluster) return judge(requestClass, limit, own);
+    const shared = this.#gateways.count({ key: `requests ${key}`, windowMs: WINDOW_MS });
+    return shared.then((counted) => judge(requestClass, limit, counted ?? own));
+  }
+}
+
+function judge(requestClass: RequestClass, limit: number, { count, leftMs: retryAfterMs }: WindowCount): RequestCount {
+  const headers = {
+    "ratelimit-policy": `"${requestClass}";q=${limit};w=${WINDOW_MS / 1000}`,
+    ratelimit: `"${requestClass}";r=${Math.max(limit - count, 0)};t=${Math.ceil(retryAfterMs / 1000)}`,
+  };
+  if (count <= limit) return { headers, refusal: null };
+  const message = `Too many requests of the class "${requestClass}". The limit is ${limit} in a minute.`;
+  return { headers, refusal: new GatewayError("RATE_LIMITED", message, { retryAfterMs }) };
+}

@@ -1,0 +1,166 @@
+import { randomUUID } from "node:crypto";
+import type { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { WebSocketServer } from "ws";
+import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import {
+  serializeAuthenticated,
+  serializeConnected,
+  serializeError,
+  serializeServerShutdown,
+  serializeWelcome,
+} from "../../../generated/gateway/serializers.ts";
+import type { ServerInfo } from "../../../generated/gateway/types.ts";
+import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { toGatewayError } from "../../core/request/report-error.ts";
+import type { Authenticated } from "../../identity/people/access/open-access.ts";
+import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
+import type { Admission } from "./admission.ts";
+import { ClientConnection } from "./client-connection.ts";
+import { type GatewaySocket, isLost, SOCKET_OPTIONS, type SocketOwner } from "./gateway-socket.ts";
+import type { Heartbeat } from "./heartbeat.ts";
+import { MessageQueue } from "./message-queue.ts";
+import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
+import { limitPayload } from "./payload-limit.ts";
+import { refuseHandshake, refuseUpgrade } from "./refuse-upgrade.ts";
+import type { UpgradeGuard } from "./upgrade-guard.ts";
+
+export interface WebSocketServerOptions {
+  pipeline: MessagePipeline<ClientConnection>;
+  guard: UpgradeGuard;
+  admission: Admission;
+  heartbeat: Heartbeat;
+  server: ServerInfo;
+  log: Logger;
+  now: () => number;
+  onConnections: (count: number) => void;
+}
+
+/** Serves the gateway's protocol on `/ws`: accepts upgrades, reads messages and closes connections. */
+export class GatewayWebSocketServer implements SocketOwner {
+  readonly #options: WebSocketServerOptions;
+  readonly #connections = new Set<ClientConnection>();
+  readonly #upgrades = new WebSocketServer({
+    ...SOCKET_OPTIONS,
+    handleProtocols: (offered) => negotiate(offered).subprotocol ?? false,
+  });
+  readonly #queues = new WeakMap<ClientConnection, MessageQueue>();
+  readonly #whenEmpty: (() => void)[] = [];
+
+  constructor(options: WebSocketServerOptions) {
+    this.#options = options;
+    this.#upgrades.on("wsClientError", ({ message }: Error, socket: Socket, request: IncomingMessage) => {
+      refuseHandshake(request, socket, message);
+    });
+  }
+
+  /** Handles a request to upgrade to a WebSocket. Never rejects. */
+  async upgrade(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
+    // Ignore clients that disconnect during the handshake.
+    socket.on("error", () => socket.destroy());
+    try {
+      const negotiated = this.#check(request);
+      const address = this.#options.guard.callerOf(request);
+      const authenticated = await this.#options.guard.authenticate(request, negotiated.token, address);
+      if (socket.destroyed) return;
+      this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
+        this.#opened(webSocket as GatewaySocket, socket, address, negotiated, authenticated);
+      });
+    } catch (error) {
+      refuseUpgrade(
+        request,
+        socket,
+        toGatewayError(error, () => this.#options.log),
+      );
+    }
+  }
+
+  /** Sends `server_shutdown` to every connection. */
+  announceShutdown(reason: string): void {
+    const frame = textFrame(serializeServerShutdown({ reason, reconnectAfterMs: LIMITS.reconnectAfterShutdown }));
+    for (const connection of this.#connections) connection.sendFrame(frame);
+  }
+
+  /** Closes every connection. Resolves when all sockets have closed. */
+  async closeAll(): Promise<void> {
+    for (const connection of this.#connections) connection.close(CLOSE_CODES.SHUTDOWN, "The gateway shuts down.");
+    if (this.#connections.size > 0) await new Promise<void>((resolve) => this.#whenEmpty.push(resolve));
+  }
+
+  /** Rejects upgrades whose headers are invalid. */
+  #check(request: IncomingMessage): Negotiated {
+    this.#options.guard.check(request);
+    const negotiated = negotiate(offeredSubprotocols(request.headers["sec-websocket-protocol"]));
+    if (negotiated.version === null) {
+      throw new GatewayError("PROTOCOL_VERSION_MISMATCH", "The gateway supports none of the offered protocol versions.");
+    }
+    mustNameSubprotocol(request.headers, negotiated);
+    return negotiated;
+  }
+
+  #opened(webSocket: GatewaySocket, socket: Socket, address: string, { version }: Negotiated, authenticated: Authenticated | null): void {
+    const { admission, heartbeat, server, now } = this.#options;
+    const connection = new ClientConnection(randomUUID(), address, webSocket, socket);
+    webSocket.attach(connection, this);
+    this.#connections.add(connection);
+    this.#options.onConnections(this.#connections.size);
+    heartbeat.add(connection);
+    const greeting = [
+      serializeWelcome({
+        protocolVersion: version ?? 1,
+        supportedVersions: [...SUPPORTED_VERSIONS],
+        requiresAuth: authenticated === null,
+        server,
+      }),
+      serializeConnected({ clientId: connection.clientId, heartbeatIntervalMs: LIMITS.heartbeatInterval, ts: now() }),
+    ];
+    if (authenticated === null) {
+      limitPayload(webSocket, () => messageLimit(connection));
+      admission.expect(connection);
+    } else {
+      admission.admit(connection, authenticated);
+      greeting.push(serializeAuthenticated({ identity: authenticated.membership.identity }));
+    }
+    connection.sendFrame(Buffer.concat(greeting.map(textFrame)));
+  }
+
+  received(socket: GatewaySocket, connection: ClientConnection, frame: Buffer, isBinary: boolean): void {
+    if (!connection.isOpen) return;
+    const arrivedAt = performance.now();
+    connection.lastHeard = arrivedAt;
+    let queue = this.#queues.get(connection);
+    if (queue === undefined) {
+      queue = new MessageQueue(socket);
+      this.#queues.set(connection, queue);
+    }
+    queue.add(frame.length, () => this.#options.pipeline.receive(connection, frame, isBinary, arrivedAt));
+  }
+
+  receivedTooMuch(connection: ClientConnection): void {
+    connection.send(
+      serializeError({ code: "MESSAGE_TOO_LARGE", message: `Message exceeds the maximum size of ${messageLimit(connection)} bytes.` }),
+    );
+  }
+
+  closed(connection: ClientConnection, code: number): void {
+    this.#connections.delete(connection);
+    this.#options.onConnections(this.#connections.size);
+    this.#options.heartbeat.remove(connection);
+    this.#options.admission.dismiss(connection);
+    // Events that the client has sent before it closed the connection still reach their rooms.
+    this.#queues.get(connection)?.add(0, async () => {
+      connection.rooms?.close({ isLost: isLost(code) });
+      connection.relays?.close({ isLost: isLost(code) });
+    });
+    if (this.#connections.size === 0) for (const resolve of this.#whenEmpty.splice(0)) resolve();
+  }
+}
+
+/** Returns the maximum message size of a connection, in bytes. It is lower before authentication, to limit the memory that strangers can use. */
+function messageLimit({ membership }: ClientConnection): number {
+  return membership === null ? LIMITS.unauthenticatedFrameBytes : LIMITS.frameBytes;
+}
