@@ -12,7 +12,7 @@ const SLOWEST = [
   "server/cluster/identity/move-accounts.cluster-test.ts",
 ];
 
-// Tests of several gateways. They start PostgreSQL, which has to be installed: see docs/contributing.md.
+// Tests of several gateways. They start PostgreSQL, which has to be installed: see docs/internals/contributing.md.
 export default defineConfig({
   test: {
     include: ["{server,scripts,clients,conformance}/**/*.cluster-test.ts"],

@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { IN_SHARED_PROCESS } from "./scripts/test/shared-options.ts";
 
-// Tests against an S3 server, which has to be installed: see docs/contributing.md.
+// Tests against an S3 server, which has to be installed: see docs/internals/contributing.md.
 export default defineConfig({
   test: {
     ...IN_SHARED_PROCESS,

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 
 /*
  * Fails when a doc comment begins with a relative or interrogative pronoun, such as "What every list takes": such a sentence
- * has to be deciphered, and doc comments appear alone in editors and in the API reference. See docs/writing-style.md.
+ * has to be deciphered, and doc comments appear alone in editors and in the API reference. See docs/internals/writing-style.md.
  *
  * Part of `npm run lint`. Give folders to check others than the default: `node scripts/check-doc-comments.ts clients server`.
  */
@@ -63,7 +63,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     .flatMap((path) => badOpenings(path, readFileSync(`${root}${path}`, "utf8")).map((opening) => ({ path, ...opening })));
   for (const { path, line, word, hint } of found) console.error(`${path}:${line}: doc comment begins with "${word}"; ${hint}`);
   if (found.length > 0) {
-    console.error(`\n${found.length} doc comments to rewrite. See docs/writing-style.md.`);
+    console.error(`\n${found.length} doc comments to rewrite. See docs/internals/writing-style.md.`);
     process.exitCode = 1;
   }
 }

@@ -74,7 +74,7 @@ await inTemporaryFolder(async (folder) => {
   try {
     const tab = await browser.newPage({ viewport: { width: 1020, height: 300 } });
     await tab.setContent(page(terminal));
-    await tab.screenshot({ path: join(ROOT, "docs/restart.png"), fullPage: true });
+    await tab.screenshot({ path: join(ROOT, "docs/images/restart.png"), fullPage: true });
   } finally {
     await browser.close();
   }

@@ -6,6 +6,6 @@ import { layerViolations } from "./violations.ts";
 const violations = await layerViolations(fileURLToPath(new URL("../../", import.meta.url)));
 for (const violation of violations) console.error(`${violation}\n`);
 if (violations.length > 0) {
-  console.error(`Layer violations: ${violations.length}. docs/architecture.md describes the layers.`);
+  console.error(`Layer violations: ${violations.length}. docs/internals/architecture.md describes the layers.`);
   process.exitCode = 1;
 }

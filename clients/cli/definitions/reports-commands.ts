@@ -123,7 +123,7 @@ export const REPORTS_COMMANDS: readonly Command[] = [
     about: "show who changed what",
     example: "diminuendo audit --search jonas --from 7d",
     details:
-      "Prints the newest entries first. Times are UTC. Needs the permission audit:read. docs/audit.md describes the entries and their types.",
+      "Prints the newest entries first. Times are UTC. Needs the permission audit:read. docs/guides/audit.md describes the entries and their types.",
     options: {
       search: { type: "string", value: "TEXT", about: "only entries that contain each word, for example a name" },
       type: {

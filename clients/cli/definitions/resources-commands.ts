@@ -48,7 +48,7 @@ export const RESOURCES_COMMANDS: readonly Command[] = [
     name: "integrations connect",
     about: "connect a service such as GitHub, or change its connection",
     details:
-      "Secrets that you omit stay as they are. The settings are replaced as a whole. docs/integrations.md tells which ones a service has.",
+      "Secrets that you omit stay as they are. The settings are replaced as a whole. docs/guides/integrations.md tells which ones a service has.",
     example: "diminuendo integrations connect github --token-file token",
     arguments: [{ name: "SERVICE" }],
     options: {

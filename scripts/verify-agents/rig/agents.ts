@@ -7,7 +7,7 @@ export type AgentName = (typeof AGENT_NAMES)[number];
 
 /** Configuration that makes an agent use the scripted model. */
 export interface AgentSetup {
-  /** Entry of the agent catalogue, as in docs/agents.md. */
+  /** Entry of the agent catalogue, as in docs/guides/agents.md. */
   readonly entry: Omit<AcpAgent, "runtime">;
   /** Contents of files by their path in the home folder. */
   readonly files?: Readonly<Record<string, string>>;

@@ -7,7 +7,7 @@ import { GatewayProcess } from "../fixtures/gateway-process.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/agents.md");
+const PAGE = await Page.read("docs/guides/agents.md");
 const PROGRAMS = PAGE.section("Add an agent program");
 
 type Entries = Record<"AcpAgent" | "EnsembleAgent", { properties: object }>;

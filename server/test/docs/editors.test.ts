@@ -4,7 +4,7 @@ import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
-const PAGE = await Page.read("docs/editors.md");
+const PAGE = await Page.read("docs/guides/editors.md");
 
 test("the terminal client shows the turn that acpx has run over the bridge", async () => {
   const { url } = await startTestGateway();

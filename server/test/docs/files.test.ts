@@ -3,7 +3,7 @@ import { readConfig } from "../../core/config/environment.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/files.md");
+const PAGE = await Page.read("docs/guides/files.md");
 
 test("the program and the shell commands run as written", async () => {
   const gateway = await startTestGateway();

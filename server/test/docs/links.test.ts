@@ -67,7 +67,7 @@ test("every script, test file and source that the manual names exists", async ()
 
 test("the architecture page lists every folder of the gateway", async () => {
   const folders = (await readdir(join(ROOT, "server"), { withFileTypes: true })).filter((entry) => entry.isDirectory());
-  for (const { name } of folders) expect(pages.get("docs/architecture.md")).toContain(`\`${name}/\``);
+  for (const { name } of folders) expect(pages.get("docs/internals/architecture.md")).toContain(`\`${name}/\``);
 });
 
 async function exists(path: string): Promise<boolean> {

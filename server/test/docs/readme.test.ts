@@ -19,7 +19,7 @@ test("the README is short and links to every page", async () => {
 });
 
 test("the headline figures are those of the benchmarks page", async () => {
-  const { text } = await Page.read("docs/benchmarks.md");
+  const { text } = await Page.read("docs/reference/benchmarks.md");
   const figures = [...README.text.matchAll(/^\| .* \| ([\d,.]+)(?: per second| ms| KiB) \|$/gm)].map(([, figure = ""]) => figure);
   expect(figures).toHaveLength(3);
   for (const figure of figures) expect(text).toContain(`| ${figure} `);

@@ -8,7 +8,7 @@ import { startMailServer } from "../fixtures/mail-server.ts";
 import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../fixtures/test-gateway.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/recipes.md");
+const PAGE = await Page.read("docs/guides/recipes.md");
 
 /** Starts a gateway whose default agent repeats its prompt, and which has an agent that cannot start. */
 function start(config: TestGatewayOptions["config"] = {}): Promise<TestGateway> {

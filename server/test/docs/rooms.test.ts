@@ -3,7 +3,7 @@ import { parseRoomsFile } from "../../features/rooms/rooms-file.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/rooms.md");
+const PAGE = await Page.read("docs/guides/rooms.md");
 
 test("the first room is created and joined as written", async () => {
   const { url } = await startTestGateway();

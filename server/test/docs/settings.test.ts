@@ -3,7 +3,7 @@ import { CONFIG_SCOPE_NEEDS } from "../../../generated/gateway/access-tables.ts"
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/settings.md");
+const PAGE = await Page.read("docs/guides/settings.md");
 
 test("the program and the shell commands run as written", async () => {
   const { url } = await startTestGateway();

@@ -6,7 +6,7 @@ import { freePort } from "../../../scripts/test/free-port.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
-const PAGE = await Page.read("docs/webhooks.md");
+const PAGE = await Page.read("docs/guides/webhooks.md");
 const WRITTEN_PORT = "3000";
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
 

@@ -1,4 +1,4 @@
-/** Settings of the Slack app, as Slack takes them when an app is created. `docs/integrations.md` has the same. */
+/** Settings of the Slack app, as Slack takes them when an app is created. `docs/guides/integrations.md` has the same. */
 export const SLACK_MANIFEST = `{
   "display_information": { "name": "Diminuendo", "description": "Agents that work in your threads" },
   "features": {

@@ -13,7 +13,7 @@ export async function checkAgents(file: string | null, env: Env): Promise<Findin
     if (assistant !== null) return checkModel(ASSISTANT, assistant, env);
     const message = "Only the built-in demo agents are available.";
     const remedy =
-      "Set ANTHROPIC_API_KEY or OPENAI_API_KEY for an assistant. docs/agents.md shows how to add Claude, Codex, Gemini and others.";
+      "Set ANTHROPIC_API_KEY or OPENAI_API_KEY for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
     return [{ check: "agents", status: "ok", message, remedy }];
   }
   let agents: Record<string, AgentConfig>;

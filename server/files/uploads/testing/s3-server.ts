@@ -11,7 +11,7 @@ export function startS3Server(): Promise<{ port: number; stop: () => void }> {
     stdio: ["ignore", "ignore", "pipe"],
   });
   return new Promise((resolve, reject) => {
-    server.once("error", (cause) => reject(new Error("gofakes3 cannot be started. See docs/contributing.md.", { cause })));
+    server.once("error", (cause) => reject(new Error("gofakes3 cannot be started. See docs/internals/contributing.md.", { cause })));
     server.once("exit", (code) => reject(new Error(`gofakes3 has ended with ${code}.`)));
     createInterface({ input: server.stderr }).on("line", (line) => {
       const found = /using port: (\d+)/.exec(line)?.[1];
