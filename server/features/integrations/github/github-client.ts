@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Octokit } from "octokit";
+import type { Octokit } from "@octokit/core";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
@@ -57,17 +57,17 @@ export class GithubClient {
   }
 
   async #create(): Promise<Octokit> {
-    // Loaded when first needed: the library is large.
-    const { Octokit } = await import("octokit");
+    // Loaded when first needed, because most gateways never call GitHub.
+    const [{ Octokit }, { throttling }] = await Promise.all([import("@octokit/core"), import("@octokit/plugin-throttling")]);
+    const Throttled = Octokit.plugin(throttling);
     const mayWait = (retryAfter: number, _options: unknown, _octokit: unknown, retries: number) =>
       retries === 0 && retryAfter <= LONGEST_WAIT_S;
     const silent = () => undefined;
-    return new Octokit({
+    return new Throttled({
       auth: this.#access.token,
       baseUrl: this.#access.apiUrl,
       userAgent: "diminuendo",
       request: { fetch: conditionalFetch(restrictedFetch(this.#networks, undefined, BOUNDS)) },
-      retry: { enabled: false },
       // Requests of one token wait for each other, not for those of other tenants.
       throttle: { id: randomUUID(), onRateLimit: mayWait, onSecondaryRateLimit: mayWait },
       log: { debug: silent, info: silent, warn: silent, error: silent },

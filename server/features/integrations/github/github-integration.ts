@@ -22,7 +22,7 @@ export class GithubIntegration implements Integration {
   async check(connection: Connection): Promise<string> {
     const client = new GithubClient(accessOf(connection), this.#networks);
     try {
-      return (await client.ask((octokit) => octokit.rest.users.getAuthenticated())).login;
+      return (await client.ask((octokit) => octokit.request("GET /user"))).login;
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error;
       if (error.code === "INTEGRATION_REFUSED") throw invalidField("/token", "must be a valid token of GitHub", error.message);

@@ -33,12 +33,18 @@ export class GithubOperations implements rest.GithubOperations<Call> {
       call,
       repositoryOf,
       ({ owner, name }) => `${owner}/${name}`.toLowerCase().includes(wanted),
-      (paging) => (octokit) => octokit.rest.repos.listForAuthenticatedUser({ ...paging, sort: "pushed" }),
+      (paging) => (octokit) => octokit.request("GET /user/repos", { ...paging, sort: "pushed" }),
     );
   }
 
   async branches({ owner, repository: repo, ...page }: rest.GithubBranchesInput, call: Call) {
-    return this.#page(page, call, branchOf, isAny, (paging) => (octokit) => octokit.rest.repos.listBranches({ owner, repo, ...paging }));
+    return this.#page(
+      page,
+      call,
+      branchOf,
+      isAny,
+      (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/branches", { owner, repo, ...paging }),
+    );
   }
 
   async issues({ owner, repository: repo, state, ...page }: rest.GithubIssuesInput, call: Call) {
@@ -47,18 +53,22 @@ export class GithubOperations implements rest.GithubOperations<Call> {
       call,
       issueOf,
       isAny,
-      (paging) => (octokit) => octokit.rest.issues.listForRepo({ owner, repo, state, ...paging }),
+      (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues", { owner, repo, state, ...paging }),
     );
   }
 
   async createIssue({ owner, repository: repo, body }: rest.GithubCreateIssueInput, call: Call) {
-    const issue = issueOf(await this.#ask(call, (octokit) => octokit.rest.issues.create({ owner, repo, ...body })));
+    const issue = issueOf(
+      await this.#ask(call, (octokit) => octokit.request("POST /repos/{owner}/{repo}/issues", { owner, repo, ...body })),
+    );
     await this.#journal.created(call, "issue.created", { owner, repository: repo, number: issue.number });
     return created(issue);
   }
 
   async issue({ owner, repository: repo, number }: rest.GithubIssueInput, call: Call) {
-    const found = await this.#ask(call, (octokit) => octokit.rest.issues.get({ owner, repo, issue_number: number }));
+    const found = await this.#ask(call, (octokit) =>
+      octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}", { owner, repo, issue_number: number }),
+    );
     return { status: 200, body: issueOf(found) } as const;
   }
 
@@ -68,12 +78,15 @@ export class GithubOperations implements rest.GithubOperations<Call> {
       call,
       commentOf,
       isAny,
-      (paging) => (octokit) => octokit.rest.issues.listComments({ owner, repo, issue_number: number, ...paging }),
+      (paging) => (octokit) =>
+        octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, ...paging }),
     );
   }
 
   async comment({ owner, repository: repo, number, body: { body } }: rest.GithubCommentInput, call: Call) {
-    const found = await this.#ask(call, (octokit) => octokit.rest.issues.createComment({ owner, repo, issue_number: number, body }));
+    const found = await this.#ask(call, (octokit) =>
+      octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, body }),
+    );
     await this.#journal.created(call, "comment.created", { owner, repository: repo, number });
     return created(commentOf(found));
   }
@@ -84,12 +97,14 @@ export class GithubOperations implements rest.GithubOperations<Call> {
       call,
       pullRequestOf,
       isAny,
-      (paging) => (octokit) => octokit.rest.pulls.list({ owner, repo, state, ...paging }),
+      (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", { owner, repo, state, ...paging }),
     );
   }
 
   async createPullRequest({ owner, repository: repo, body }: rest.GithubCreatePullRequestInput, call: Call) {
-    const pullRequest = pullRequestOf(await this.#ask(call, (octokit) => octokit.rest.pulls.create({ owner, repo, ...body })));
+    const pullRequest = pullRequestOf(
+      await this.#ask(call, (octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { owner, repo, ...body })),
+    );
     await this.#journal.created(call, "pull_request.created", { owner, repository: repo, number: pullRequest.number });
     return created(pullRequest);
   }

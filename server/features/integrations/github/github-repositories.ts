@@ -47,7 +47,9 @@ export class GithubRepositories implements SessionRepositories {
 
   async find(tenantId: string, { owner, name, ref }: RepositoryReference): Promise<SessionRepository> {
     const { github } = this.#options;
-    const found = await github.ask(tenantId, (octokit) => octokit.rest.repos.get({ owner, repo: name })).catch(inField("/repository"));
+    const found = await github
+      .ask(tenantId, (octokit) => octokit.request("GET /repos/{owner}/{repo}", { owner, repo: name }))
+      .catch(inField("/repository"));
     // A repository that was renamed is found under its old name, too.
     const repository = { owner: found.owner.login, name: found.name };
     if (ref !== undefined && ref !== found.default_branch) await this.#checkRef(tenantId, repository.owner, repository.name, ref);
@@ -145,7 +147,11 @@ export class GithubRepositories implements SessionRepositories {
     if (isCandidate && (await this.#push(source, branch, !(await this.#isOwnBranch(source, branch))))) head = branch;
     else await this.#push(source, head, false);
     const { github } = this.#options;
-    return pullRequestOf(await github.ask(tenantId, (octokit) => octokit.rest.pulls.create({ owner, repo: name, head, base, ...about })));
+    return pullRequestOf(
+      await github.ask(tenantId, (octokit) =>
+        octokit.request("POST /repos/{owner}/{repo}/pulls", { owner, repo: name, head, base, ...about }),
+      ),
+    );
   }
 
   /** Stops all clones. They continue after the next start. */
@@ -158,7 +164,10 @@ export class GithubRepositories implements SessionRepositories {
   async #isOwnBranch({ tenantId, sessionId, repository: { owner, name } }: PushSource, branch: string): Promise<boolean> {
     const { github, branches } = this.#options;
     if (!(await branches.has(sessionId, branch))) return false;
-    return (await github.ask(tenantId, (octokit) => octokit.rest.repos.get({ owner, repo: name }))).default_branch !== branch;
+    return (
+      (await github.ask(tenantId, (octokit) => octokit.request("GET /repos/{owner}/{repo}", { owner, repo: name }))).default_branch !==
+      branch
+    );
   }
 
   /** Pushes through the proxy. See `push`. */
@@ -186,7 +195,9 @@ export class GithubRepositories implements SessionRepositories {
 
   async #checkRef(tenantId: string, owner: string, repo: string, ref: string): Promise<void> {
     const matching = (kind: string) =>
-      this.#options.github.ask(tenantId, (octokit) => octokit.rest.git.listMatchingRefs({ owner, repo, ref: `${kind}/${ref}` }));
+      this.#options.github.ask(tenantId, (octokit) =>
+        octokit.request("GET /repos/{owner}/{repo}/git/matching-refs/{ref}", { owner, repo, ref: `${kind}/${ref}` }),
+      );
     for (const kind of ["heads", "tags"]) {
       if ((await matching(kind)).some((found) => found.ref === `refs/${kind}/${ref}`)) return;
     }
