@@ -16,7 +16,7 @@ export interface SourceStatement {
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const KEYWORD = /\b(SELECT|INSERT|UPDATE|DELETE|WHERE|JOIN|ORDER BY|LIMIT|RETURNING)\b/;
 /** Files that define tables. Their triggers are checked with the statements that fire them. */
-const SCHEMA = /\/tables\/|^identity\/store\/\w+-tables\.ts$/;
+const SCHEMA = /\/tables\/|\/provider\/store\/\w+-tables\.ts$/;
 const STATEMENT = /^(SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH) /;
 
 /** Reads the source of the gateway, of its accounts and of rooms, without tests. */
