@@ -3,7 +3,7 @@ import { changesOf, describeEntry, type ValueChange } from "../typescript/src/vi
 import { oneLine, type Style } from "./style.ts";
 
 const TIME_LENGTH = 19;
-const MOST_WHO = 32;
+const MAX_ACTOR_WIDTH = 32;
 const TEXT_LENGTH = 120;
 
 /** Columns of a list of entries. */
@@ -16,7 +16,7 @@ export interface AuditColumns {
 
 /** Returns the columns that suit some entries. Pure. */
 export function columnsFor(entries: readonly AuditEntry[], width = Number.POSITIVE_INFINITY): AuditColumns {
-  const lengths = entries.map((entry) => oneLine(describeEntry(entry).who, MOST_WHO).length);
+  const lengths = entries.map((entry) => oneLine(describeEntry(entry).who, MAX_ACTOR_WIDTH).length);
   return { who: Math.max(3, ...lengths), width };
 }
 
@@ -29,7 +29,7 @@ export function auditHeading({ who }: AuditColumns): string {
 export function auditLine(entry: AuditEntry, { who: whoWidth, width }: AuditColumns, style: Style): string {
   const { who, action, resource } = describeEntry(entry);
   const time = entry.time.slice(0, TIME_LENGTH).replace("T", " ");
-  const name = oneLine(who, MOST_WHO).padEnd(whoWidth);
+  const name = oneLine(who, MAX_ACTOR_WIDTH).padEnd(whoWidth);
   const parts: [text: string, look: "bold" | "dim" | "red" | null][] = [
     [time, "dim"],
     [`  ${name}  `, null],

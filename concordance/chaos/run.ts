@@ -40,7 +40,7 @@ export interface ChaosOptions {
 /** Time for which clients continue after the last fault, in ms. */
 const CALM_MS = 1_000;
 /** Longer than the lifetime of any expiring entry. */
-const LONGEST_LIFE_MS = 1_500;
+const MAX_LIFETIME_MS = 1_500;
 /** Number of checks whether all watchers are up to date, and the pause between them in ms. */
 const ATTEMPTS = 300;
 const PAUSE_MS = 100;
@@ -110,7 +110,7 @@ class Run {
     await delay(CALM_MS);
     this.#loadOver.abort();
     await Promise.all([working, following]);
-    await delay(LONGEST_LIFE_MS);
+    await delay(MAX_LIFETIME_MS);
     await writeMarkers(this.#cluster, this.#history);
     await readEverything(this.#cluster, this.#history);
     const leader = await this.#settledLeader();

@@ -28,7 +28,7 @@ export type Step =
   | { readonly kind: "list"; readonly namespace: string; readonly prefix: string; readonly limit: number };
 
 export const FEWEST_STEPS = 30;
-const MOST_STEPS = 50;
+const MAX_STEPS = 50;
 
 /**
  * Few keys, so that operations conflict. Their order differs from that of their first letters. ASCII only, whose order is the
@@ -72,7 +72,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 /** A sequence of steps. */
-export const sequence = fc.array(step, { minLength: FEWEST_STEPS, maxLength: MOST_STEPS });
+export const sequence = fc.array(step, { minLength: FEWEST_STEPS, maxLength: MAX_STEPS });
 
 export function nameOf({ namespace, key }: Place): string {
   return `${namespace}\0${key}`;

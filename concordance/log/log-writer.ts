@@ -5,7 +5,7 @@ import type { LogFolder } from "./log-folder.ts";
 import type { LogPosition, Segment } from "./segment.ts";
 
 /** Number of zeros written at once. */
-const MOST_ZEROS = 256 * 1024;
+const MAX_ZEROS = 256 * 1024;
 
 /**
  * Appends frames to the files of the log, one after the other. Files whose entries are all compacted are used again, because syncing
@@ -135,7 +135,7 @@ export class LogWriter {
 async function allocate(path: string, bytes: number): Promise<void> {
   const file = await open(path, "w");
   try {
-    const zeros = Buffer.alloc(Math.min(bytes, MOST_ZEROS));
+    const zeros = Buffer.alloc(Math.min(bytes, MAX_ZEROS));
     for (let size = 0; size < bytes; size += zeros.length) await file.write(zeros);
     await file.sync();
   } finally {

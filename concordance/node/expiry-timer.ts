@@ -1,5 +1,5 @@
 /** Maximum delay of a timer, in ms. A machine may be suspended in the meantime, during which timers stop. */
-const LONGEST_TIMER = 1_000;
+const MAX_TIMER_MS = 1_000;
 
 /** Fires when the next entry expires. */
 export class ExpiryTimer {
@@ -19,7 +19,7 @@ export class ExpiryTimer {
     if (at === this.#at) return;
     clearTimeout(this.#timer);
     this.#at = at;
-    if (at !== null) this.#timer = setTimeout(() => this.#fire(), Math.min(Math.max(at - this.#now(), 0), LONGEST_TIMER));
+    if (at !== null) this.#timer = setTimeout(() => this.#fire(), Math.min(Math.max(at - this.#now(), 0), MAX_TIMER_MS));
   }
 
   #fire(): void {

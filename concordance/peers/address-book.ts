@@ -9,7 +9,7 @@ export interface NodeAddress {
 }
 
 /** Maximum number of learned addresses per member. */
-const MOST_LEARNED = 4;
+const MAX_LEARNED = 4;
 
 /**
  * Addresses at which the members may be reached. The log has one address of each member. If many nodes have moved, these are
@@ -47,7 +47,7 @@ export class AddressBook {
     if (this.#flaws.addressesNotLearned === true) return false;
     if (member === undefined || id === this.#own.id || address === this.#own.address || address === member.address) return false;
     const before = this.#learned.get(id) ?? [];
-    const after = [...new Set(isCertain ? [address, ...before] : [...before, address])].slice(0, MOST_LEARNED);
+    const after = [...new Set(isCertain ? [address, ...before] : [...before, address])].slice(0, MAX_LEARNED);
     this.#learned.set(id, after);
     return after.includes(address) && !before.includes(address);
   }

@@ -7,7 +7,7 @@ import { dial } from "../wire/dial.ts";
 
 /** Minimum and maximum delay between connection attempts, in ms. The first is short because a restarting peer is soon available. */
 const FIRST_DELAY_MS = 20;
-const LONGEST_DELAY_MS = 500;
+const MAX_DELAY_MS = 500;
 /** Ping interval, and the silence after which the connection is closed, in ms. */
 const PING_MS = 1_000;
 const SILENCE_MS = 4_000;
@@ -142,6 +142,6 @@ export class PeerLink {
 
   #connectLater(): void {
     this.#timer = setTimeout(() => this.#connect(), this.#delay);
-    this.#delay = Math.min(this.#delay * 2, LONGEST_DELAY_MS);
+    this.#delay = Math.min(this.#delay * 2, MAX_DELAY_MS);
   }
 }

@@ -6,7 +6,7 @@ import { replaceLostSnapshots } from "./snapshot-sending.ts";
 import { OVERDUE, type RaftState } from "./state.ts";
 
 /** Longest time of such a wait, in ms. */
-const LONGEST_WAIT_MS = 100;
+const MAX_WAIT_MS = 100;
 
 /**
  * Whether a snapshot is due: enough entries were applied since the last one, by number or by size.
@@ -29,7 +29,7 @@ export function awaitsSnapshot(raft: RaftState): boolean {
   const { overdue, now } = raft;
   if (!isSnapshotDue(raft, overdue.factor)) return false;
   overdue.since ??= now;
-  if (now - overdue.since <= LONGEST_WAIT_MS) return true;
+  if (now - overdue.since <= MAX_WAIT_MS) return true;
   raft.overdue = { factor: overdue.factor * OVERDUE, since: null };
   return false;
 }

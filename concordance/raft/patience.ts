@@ -8,7 +8,7 @@ import type { RaftState } from "./state.ts";
  */
 
 /** Highest factor by which timeouts become longer. */
-const MOST = 8;
+const MAX_FACTOR = 8;
 /** Time after which the factor is halved, in ms. */
 const CALM_MS = 30_000;
 
@@ -27,7 +27,7 @@ export function electionTimeouts(raft: RaftState): { readonly min: number; reado
 
 /** Called when a timeout has proved too short. */
 export function becomeMorePatient(raft: RaftState): void {
-  if (adaptsTimeouts(raft)) raft.patience = { factor: Math.min(2 * factorOf(raft), MOST), since: raft.now };
+  if (adaptsTimeouts(raft)) raft.patience = { factor: Math.min(2 * factorOf(raft), MAX_FACTOR), since: raft.now };
 }
 
 /** Called when this node gives up a leader, possibly itself, because it has not heard enough from others. */
@@ -41,7 +41,7 @@ export function heardFromLeader(raft: RaftState, leader: NodeId, term: number): 
   if (suspected === null || suspected.leader !== leader || suspected.term !== term) return;
   raft.suspected = null;
   // After a longer silence, no timeout would have been long enough.
-  if (raft.now - suspected.since <= MOST * raft.options.electionTimeoutMaxMs) becomeMorePatient(raft);
+  if (raft.now - suspected.since <= MAX_FACTOR * raft.options.electionTimeoutMaxMs) becomeMorePatient(raft);
 }
 
 function factorOf({ patience: { factor, since }, now }: RaftState): number {

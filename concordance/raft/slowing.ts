@@ -10,9 +10,9 @@ import type { RaftState } from "./state.ts";
  */
 
 /** Longest time for which proposals are slowed down for a follower, in ms. */
-const LONGEST_MS = 30_000;
+const MAX_MS = 30_000;
 /** The same for a node that joins, which would otherwise never get its vote. */
-const LONGEST_FOR_JOINING_MS = 300_000;
+const MAX_JOINING_MS = 300_000;
 /** After this many times as long, proposals may be slowed down for the same follower again. */
 const PERIODS = 20;
 
@@ -31,5 +31,5 @@ export function recordSlowing(raft: RaftState, id: NodeId, progress: Progress): 
 }
 
 function longestFor({ memberships }: RaftState, id: NodeId): number {
-  return memberOf(memberships.current, id)?.role === "joining" ? LONGEST_FOR_JOINING_MS : LONGEST_MS;
+  return memberOf(memberships.current, id)?.role === "joining" ? MAX_JOINING_MS : MAX_MS;
 }

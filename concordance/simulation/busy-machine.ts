@@ -7,7 +7,7 @@ import type { Random } from "./random.ts";
 const LEARNING_MS = 10_000;
 const STEADY_MS = 4000;
 /** Number of elections in the steady time. A node may still learn. With fixed timeouts there are five or more. */
-const MOST_ELECTIONS = 3;
+const MAX_ELECTIONS = 3;
 /** Time for which a process waits for the processor, and for which it then runs, in ms. Waits are longer than election timeouts. */
 const WAIT_MS = [20, 300] as const;
 const RUN_MS = [5, 60] as const;
@@ -24,7 +24,7 @@ export function checkBusyMachine(cluster: Cluster, random: Random): void {
   const before = highestTerm(cluster);
   timeline.runUntil(end);
   const terms = highestTerm(cluster) - before;
-  if (terms > MOST_ELECTIONS) throw new Violation("a leader stays on a busy machine", `there were ${terms} elections in ${STEADY_MS} ms`);
+  if (terms > MAX_ELECTIONS) throw new Violation("a leader stays on a busy machine", `there were ${terms} elections in ${STEADY_MS} ms`);
 }
 
 function waitRepeatedly(host: Host, cluster: Cluster, random: Random, end: number): void {

@@ -7,10 +7,10 @@ import type { FAULT_KINDS, Scenario } from "./scenario.ts";
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-const MOST_NODES = 8;
+const MAX_NODES = 8;
 const HOUR_MS = 3_600_000;
 /** Number of uncommitted writes at which a flood ends. Followers that receive entries one by one would need minutes for more. */
-const MOST_UNCOMMITTED = 300;
+const MAX_UNCOMMITTED = 300;
 
 /** Starts random faults until stopped. */
 export class Faults {
@@ -226,7 +226,7 @@ export class Faults {
     const { timeline } = this.#cluster.around;
     timeline.after(this.#random.between(0.1, 5), () => {
       const leader = this.#cluster.leader();
-      if (this.#stopped || timeline.now > until || uncommitted(leader) > MOST_UNCOMMITTED) return;
+      if (this.#stopped || timeline.now > until || uncommitted(leader) > MAX_UNCOMMITTED) return;
       leader?.write(this.#random.pick([10, 100, 3000]));
       this.#flood(until);
     });
@@ -282,7 +282,7 @@ export class Faults {
       return;
     }
     const idle = hosts.filter((host) => !host.wasRemoved && !members.includes(host));
-    if (idle.length === 0 && hosts.length >= MOST_NODES) return;
+    if (idle.length === 0 && hosts.length >= MAX_NODES) return;
     const host = idle.length > 0 ? this.#random.pick(idle) : this.#cluster.create();
     const as = this.#random.chance(0.7) ? "voter" : "learner";
     this.#change(this.#cluster.leader(), { kind: "add", id: host.id, address: address ?? host.address, as });

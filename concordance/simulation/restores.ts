@@ -5,7 +5,7 @@ import type { Random } from "./random.ts";
 import { Store } from "./store.ts";
 
 const RESTORES = 4;
-const MOST_WRITES = 30;
+const MAX_WRITES = 30;
 /** Distance of a restored store from its backup with the deliberate bug. */
 const FIXED_DISTANCE = 1_000_000;
 
@@ -47,7 +47,7 @@ export function checkRestores({ hosts, around: { random, storeFlaw } }: Cluster)
 /** Writes to a store. Returns the revisions that clients may know. */
 function write({ machine }: Store, random: Random): number[] {
   const revisions = [machine.revision];
-  for (let count = random.below(MOST_WRITES); count > 0; count -= 1) {
+  for (let count = random.below(MAX_WRITES); count > 0; count -= 1) {
     const operations = [{ op: "set", namespace: "restored", key: `k${random.below(3)}`, value: "1" }] as const;
     revisions.push(machine.apply({ at: machine.clock + 1, actor: "simulation", operations }).revision);
   }

@@ -43,7 +43,7 @@ const BUSY_SHARE = 0.5;
 const EXPIRY_EVERY_MS = 100;
 const RETRY_MS = 20;
 /** Longer than the lifetime of any expiring entry. */
-const LONGEST_LIFE_MS = 600;
+const MAX_LIFETIME_MS = 600;
 
 /** Length of the values that fill a log, and the largest log that is filled. */
 const FILLING = 3000;
@@ -144,7 +144,7 @@ function checkSettled(cluster: Cluster, clients: readonly Client[], { lifetimes 
     checkCaughtUp(cluster, leader);
   }
   // Let the remaining entries expire, so that no snapshot becomes due while the disk does not respond.
-  timeline.runUntil(timeline.now + LONGEST_LIFE_MS);
+  timeline.runUntil(timeline.now + MAX_LIFETIME_MS);
   storeBacklog(cluster, leader);
   // The backlog may have removed the leader.
   leader = cluster.leader() ?? leader;

@@ -2,7 +2,7 @@ import { lookup } from "node:dns";
 import type { LookupFunction } from "node:net";
 
 /** Names that are looked up at a time. */
-const MOST_AT_ONCE = 2;
+const MAX_CONCURRENT = 2;
 
 type Callback = Parameters<LookupFunction>[2];
 
@@ -17,7 +17,7 @@ export function nameLookup(find: LookupFunction = lookup as LookupFunction): Loo
   const waiting: (() => void)[] = [];
   let underWay = 0;
   const next = () => {
-    if (underWay === MOST_AT_ONCE) return;
+    if (underWay === MAX_CONCURRENT) return;
     const start = waiting.shift();
     if (start === undefined) return;
     underWay += 1;

@@ -30,7 +30,7 @@ const WRONG: Readonly<Record<string, TextTrial[]>> = {
 /** Characters allowed in a header. */
 const HEADER_TEXT = /^[\x20-\x7e]*$/;
 /** Maximum length of an encoded text. Servers limit the request line, so longer texts would test that limit. */
-const LONGEST_ENCODED = 8_000;
+const MAX_ENCODED_LENGTH = 8_000;
 /** Path segments that clients and proxies remove, even if encoded. */
 const DOTS = new Set([".", ".."]);
 
@@ -56,6 +56,6 @@ function canCarry(where: Where, text: string): boolean {
   if (!text.isWellFormed()) return false;
   // An empty header counts as none.
   if (where === "header") return text !== "" && HEADER_TEXT.test(text) && text.trim() === text;
-  if (encodeURIComponent(text).length > LONGEST_ENCODED) return false;
+  if (encodeURIComponent(text).length > MAX_ENCODED_LENGTH) return false;
   return where === "query" || (text !== "" && !DOTS.has(text));
 }

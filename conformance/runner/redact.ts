@@ -1,7 +1,7 @@
 /** Maximum nesting depth shown in a report. */
 const DEEPEST = 100;
 /** Maximum length of a text shown in a report. */
-const LONGEST = 10_000;
+const MAX_LENGTH = 10_000;
 /** Minimum length of a token to redact. Shorter ones could be ordinary words. */
 const UNMISTAKABLE = 8;
 
@@ -20,7 +20,7 @@ export function redact(value: unknown, tokens: Iterable<string> = []): unknown {
 function shown(value: unknown, tokens: readonly string[], depth: number): unknown {
   if (typeof value === "string") {
     const clean = tokens.reduce((text, token) => text.replaceAll(token, "(token)"), value);
-    return clean.length > LONGEST ? `${clean.slice(0, LONGEST)}… (${clean.length} characters)` : clean;
+    return clean.length > MAX_LENGTH ? `${clean.slice(0, MAX_LENGTH)}… (${clean.length} characters)` : clean;
   }
   if (typeof value !== "object" || value === null) return value;
   if (depth >= DEEPEST) return "…";

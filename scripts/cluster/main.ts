@@ -19,7 +19,7 @@ const SIGNALS = new Map<string, NodeJS.Signals>([
   ["drain", "SIGQUIT"],
   ["stop", "SIGTERM"],
 ]);
-const MOST_GATEWAYS = 20;
+const MAX_GATEWAYS = 20;
 const EXIT_USAGE = 2;
 
 const print = (text: string) => void process.stdout.write(`${text}\n`);
@@ -53,7 +53,7 @@ function readArguments(): { port: number; count: number } {
       if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
       throw new Error(`${option} must be a number from ${least} to ${most}.`);
     };
-    return { port: within(values.port, 0, 65_000, "--port"), count: within(values.gateways, 1, MOST_GATEWAYS, "--gateways") };
+    return { port: within(values.port, 0, 65_000, "--port"), count: within(values.gateways, 1, MAX_GATEWAYS, "--gateways") };
   } catch (error) {
     process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
     process.exit(EXIT_USAGE);

@@ -3,16 +3,16 @@ import { SignedTokens } from "../core/security/signed-tokens.ts";
 import { fileQuotas } from "../features/settings/values/file-quotas.ts";
 import { FileLinks, type Signer } from "../files/uploads/file-links.ts";
 import { FileSweep } from "../files/uploads/file-sweep.ts";
-import { ResumableOperations } from "../files/uploads/resumable-operations.ts";
+import { UploadsOperations } from "../files/uploads/resumable-operations.ts";
 import { ResumableUploads } from "../files/uploads/resumable-uploads.ts";
-import { UploadsOperations } from "../files/uploads/uploads-operations.ts";
+import { FilesOperations } from "../files/uploads/uploads-operations.ts";
 import type { Core } from "./core.ts";
 import type { Services } from "./services.ts";
 import type { SessionParts } from "./session-parts.ts";
 
 /** Parts of the gateway that serve the uploaded files of tenants. */
 export interface UploadedFiles {
-  readonly operations: { readonly files: UploadsOperations; readonly fileLinks: FileLinks; readonly uploads: ResumableOperations };
+  readonly operations: { readonly files: FilesOperations; readonly fileLinks: FileLinks; readonly uploads: UploadsOperations };
   /** Removes what has expired. Logs failures. */
   sweepAll(): Promise<void>;
   close(): Promise<void>;
@@ -44,7 +44,7 @@ export function createUploadedFiles(
     purge: async (tenantId) => void (await uploads.removeTenant(tenantId)),
   });
   return {
-    operations: { files: new UploadsOperations(uploads, fileLinks), fileLinks, uploads: new ResumableOperations(resumable) },
+    operations: { files: new FilesOperations(uploads, fileLinks), fileLinks, uploads: new UploadsOperations(resumable) },
     sweepAll: async () => sweep.sweepAll(await directory.tenants()),
     close() {
       sweep.close();

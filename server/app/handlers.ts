@@ -24,9 +24,9 @@ import { MeOperations } from "../features/settings/devices/me-operations.ts";
 import { hasProject } from "../features/settings/project-checks.ts";
 import { projectDefaults } from "../features/settings/projects/project-defaults.ts";
 import { ProjectsOperations } from "../features/settings/projects/projects-operations.ts";
-import { SettingsOperations } from "../features/settings/values/settings-operations.ts";
+import { TenantSettingsOperations } from "../features/settings/values/settings-operations.ts";
 import { SkillsOperations } from "../features/skills/skills-operations.ts";
-import { FilesOperations } from "../files/workspace/files-operations.ts";
+import { SessionFilesOperations } from "../files/workspace/files-operations.ts";
 import { ApiKeysOperations } from "../identity/people/api-keys/api-keys-operations.ts";
 import { invitationMailer } from "../identity/people/invitations/invitation-mail.ts";
 import { InvitationsOperations } from "../identity/people/invitations/invitations-operations.ts";
@@ -114,7 +114,7 @@ export function createOperations(
     sessionQueue: new SessionQueueOperations(turns),
     sessionSettings: new SessionSettingsOperations(),
     ...services.uploadedFiles.operations,
-    sessionFiles: new FilesOperations(files),
+    sessionFiles: new SessionFilesOperations(files),
     agents: new AgentsOperations({
       catalogue,
       check: (agentType, caller) => checks.check(agentType, caller),
@@ -164,7 +164,7 @@ export function createOperations(
         gateways: core.gateways,
       }),
     }),
-    tenantSettings: new SettingsOperations(store),
+    tenantSettings: new TenantSettingsOperations(store),
     rooms: new RoomsOperations({ directory: services.rooms, agents: services.roomAgents, streams, access, catalogue }),
     projects: new ProjectsOperations({ store, catalogue, now }),
     billing: new BillingOperations({

@@ -11,7 +11,7 @@ from typing import Any, get_args
 from diminuendo import Backoff, Cursor, Ended, GatewayClient, GatewayError, JoinedSession, RestClient, StateChange, Turn
 from diminuendo._generated.gateway.calls import DurableEventType
 
-MOST_LINE = 1 << 26
+MAX_LINE_BYTES = 1 << 26
 
 
 class User:
@@ -199,7 +199,7 @@ async def main() -> None:
         else:
             write({"id": command["id"], "result": result})
 
-    lines = asyncio.StreamReader(limit=MOST_LINE)
+    lines = asyncio.StreamReader(limit=MAX_LINE_BYTES)
     await asyncio.get_running_loop().connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
     user = User(write)
     running: set[asyncio.Task[None]] = set()

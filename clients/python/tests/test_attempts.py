@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from diminuendo import ConcordanceConnectionError, ConcordanceError, OutcomeUnknownError
-from diminuendo.concordance.attempts import LONGEST, CallRetryPolicy, Plan, make_call, pause
+from diminuendo.concordance.attempts import MAX_PAUSE, CallRetryPolicy, Plan, make_call, pause
 from diminuendo.concordance.errors import AnswerLostError
 from diminuendo.concordance.nodes import Destination, Nodes
 
@@ -118,7 +118,7 @@ async def test_nobody_waits_for_ever(retry_policy: CallRetryPolicy, problem: Exc
 def test_pauses_grow_slowly_to_their_limit_and_are_not_all_the_same() -> None:
     pauses = [pause(failures, 0.0) for failures in range(1000)]
     assert pauses == sorted(pauses)
-    assert (pauses[0] < 0.03, pauses[5] < 0.06, pauses[-1]) == (True, True, LONGEST)
+    assert (pauses[0] < 0.03, pauses[5] < 0.06, pauses[-1]) == (True, True, MAX_PAUSE)
     assert len({pause(3, chance / 10) for chance in range(10)}) == 10
 
 

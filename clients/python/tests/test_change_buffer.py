@@ -3,7 +3,7 @@
 import asyncio
 from typing import Any
 
-from diminuendo.concordance.change_buffer import MOST_CHANGES, ChangeBuffer
+from diminuendo.concordance.change_buffer import MAX_CHANGES, ChangeBuffer
 
 
 def change(revision: int) -> Any:
@@ -26,9 +26,9 @@ async def test_the_revision_is_that_of_what_was_taken_and_done_with() -> None:
 
 async def test_who_takes_nothing_gets_nothing_more_until_they_do() -> None:
     buffer = ChangeBuffer(0)
-    for revision in range(1, MOST_CHANGES + 1):
+    for revision in range(1, MAX_CHANGES + 1):
         await buffer.put(change(revision), 1)
-    blocked = asyncio.ensure_future(buffer.put(change(MOST_CHANGES + 1), 1))
+    blocked = asyncio.ensure_future(buffer.put(change(MAX_CHANGES + 1), 1))
     await asyncio.sleep(0)
     assert not blocked.done()
     assert await buffer.take() == change(1)

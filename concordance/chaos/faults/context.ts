@@ -4,7 +4,7 @@ import type { ChaosCluster } from "../cluster/chaos-cluster.ts";
 import type { ChaosNode } from "../cluster/chaos-node.ts";
 
 /** Minimum and maximum duration of a fault, in ms. */
-const [SHORTEST, LONGEST] = [200, 4_000];
+const [MIN_DURATION_MS, MAX_DURATION_MS] = [200, 4_000];
 
 /** Shared state of all faults. */
 export class FaultContext {
@@ -23,8 +23,8 @@ export class FaultContext {
   }
 
   /** Waits for the random duration of a fault. Short durations are more likely. */
-  async waitDuration(longest = LONGEST): Promise<void> {
-    await this.pause(this.random.between(SHORTEST, this.random.between(SHORTEST, longest)));
+  async waitDuration(longest = MAX_DURATION_MS): Promise<void> {
+    await this.pause(this.random.between(MIN_DURATION_MS, this.random.between(MIN_DURATION_MS, longest)));
   }
 
   /** Waits, but returns early when all faults must end. */

@@ -4,7 +4,7 @@ import type { ChaosNode } from "../cluster/chaos-node.ts";
 import type { FaultContext } from "./context.ts";
 
 /** Maximum remaining space in bytes: enough for a few commits after a log restart. One of them may be cut off in the middle. */
-const MOST_ROOM = 30_000;
+const MAX_FREE_BYTES = 30_000;
 /** Number of checks, and the pause between them in ms. Other faults may have stopped the cluster, so that nothing is written. */
 const ATTEMPTS = 800;
 const PAUSE_MS = 25;
@@ -12,7 +12,7 @@ const PAUSE_MS = 25;
 /** Simulates a full disk. The node must report it and stop serving. After a restart with free space it must work again. */
 export async function fillDisk(context: FaultContext, node: ChaosNode): Promise<boolean> {
   return await context.useExclusively([node], async () => {
-    node.limitFiles(1 + context.random.below(MOST_ROOM));
+    node.limitFiles(1 + context.random.below(MAX_FREE_BYTES));
     if (!(await reportsFailure(node)))
       context.problems.push(`The disk of ${node.name} was full, but the node did not report STORAGE_FAILED.`);
     await context.waitDuration();

@@ -5,7 +5,7 @@ import { FAULTS, type FaultName } from "./faults.ts";
 /** Possible numbers of concurrent faults. Mostly one, so that the cluster can still make progress. */
 const AT_ONCE = [1, 1, 1, 1, 2, 2, 3];
 /** Minimum and maximum time between faults, in ms. */
-const [SHORTEST_PAUSE, LONGEST_PAUSE] = [50, 1_600];
+const [SHORTEST_PAUSE, MAX_PAUSE_MS] = [50, 1_600];
 
 /** Starts random faults, sometimes several at once. */
 export class FaultScheduler {
@@ -29,7 +29,7 @@ export class FaultScheduler {
   async run(): Promise<void> {
     const { random, stopped, cluster } = this.#context;
     while (!stopped.aborted && this.#names.length > 0) {
-      await this.#context.pause(random.between(SHORTEST_PAUSE, LONGEST_PAUSE));
+      await this.#context.pause(random.between(SHORTEST_PAUSE, MAX_PAUSE_MS));
       const most = random.pick(AT_ONCE);
       while (this.#underWay.size >= most) await Promise.race(this.#underWay);
       if (stopped.aborted) break;

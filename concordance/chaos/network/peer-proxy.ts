@@ -4,7 +4,7 @@ import type { Links } from "./links.ts";
 import { Pipe } from "./pipe.ts";
 
 /** Maximum length of a request head. */
-const LONGEST_HEAD = 16_384;
+const MAX_HEAD_BYTES = 16_384;
 const END_OF_HEAD = "\r\n\r\n";
 /** User agent by which a node identifies itself to others. */
 const CALLER = /^user-agent: *concordance\/(\S+) *$/im;
@@ -139,7 +139,7 @@ function headOf(socket: Socket): Promise<Buffer | null> {
     const onData = (bytes: Buffer) => {
       head = Buffer.concat([head, bytes]);
       if (head.includes(END_OF_HEAD)) end(head);
-      else if (head.length > LONGEST_HEAD) end(null);
+      else if (head.length > MAX_HEAD_BYTES) end(null);
     };
     const onClose = () => end(null);
     socket.on("data", onData);

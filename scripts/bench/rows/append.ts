@@ -25,7 +25,7 @@ const CASES: readonly Case[] = [
   { name: "1,000 sessions, one event each a tick", sessions: 1000, perTick: 1, ticks: 400, target: 30_000 },
 ];
 /** 99th percentile allowed for the duration of a commit, in ms. */
-const LONGEST_COMMIT_MS = 25;
+const MAX_COMMIT_MS = 25;
 
 const figures: Figure[] = [];
 for (const each of CASES) figures.push(...(await inTemporaryFolder((folder) => measure(each, folder))));
@@ -56,7 +56,7 @@ async function measure({ name, sessions, perTick, ticks, target }: Case, root: s
       name: `${name}: a commit, p99`,
       value: percentile(commits, 0.99),
       unit: "ms",
-      ...(sessions === 1000 ? { target: { at: "most", value: LONGEST_COMMIT_MS } } : {}),
+      ...(sessions === 1000 ? { target: { at: "most", value: MAX_COMMIT_MS } } : {}),
     },
   ];
 }

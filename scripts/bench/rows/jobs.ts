@@ -21,7 +21,7 @@ const SCHEDULES = 10_000;
 /** Each schedule fires once in this time. */
 const INTERVAL_MS = 60_000;
 const MEASURED_MS = 20_000;
-const LONGEST_DELAY_MS = 50;
+const MAX_DELAY_MS = 50;
 
 const change = (count: number): Statement => ({
   sql: "INSERT INTO roles (name, description, permissions) VALUES (?, '', '[]')",
@@ -112,7 +112,7 @@ async function schedules(storage: Storage, runner: JobRunner): Promise<Figure[]>
     Array.from({ length: SCHEDULES }, (_, schedule) => next(schedule, start + Math.floor((schedule * INTERVAL_MS) / SCHEDULES))).flat(),
   );
   await new Promise((resolve) => setTimeout(resolve, start + MEASURED_MS - Date.now()));
-  const target = { at: "most", value: LONGEST_DELAY_MS } as const;
+  const target = { at: "most", value: MAX_DELAY_MS } as const;
   const note = `${delays.length} starts`;
   return [
     { name: "10,000 schedules: delay of a start, p50", value: percentile(delays, 0.5), unit: "ms" },

@@ -11,7 +11,7 @@ import { percentile, report } from "../result.ts";
  */
 
 const CHANGES = 300;
-const LONGEST_MS = 200;
+const MAX_MS = 200;
 
 await inTemporaryFolder(async (folder) => {
   const samples: number[] = [];
@@ -38,7 +38,7 @@ await inTemporaryFolder(async (folder) => {
     await arrived.promise;
   }
   await gateway.end();
-  const target = { at: "most", value: LONGEST_MS } as const;
+  const target = { at: "most", value: MAX_MS } as const;
   report({
     row: "webhooks",
     figures: [

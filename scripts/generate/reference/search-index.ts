@@ -13,7 +13,7 @@ interface SearchEntry {
   names: string;
 }
 
-const LONGEST_SUMMARY = 160;
+const MAX_SUMMARY_LENGTH = 160;
 
 /** Returns the search index of all pages as JSON, one entry per line. */
 export function searchIndex(groups: readonly PageGroup[]): string {
@@ -42,7 +42,7 @@ function entryOf(section: string, page: string, path: string, hasAnchor: boolean
     title,
     page,
     address: hasAnchor ? `${path}#${anchor(title)}` : path,
-    summary: summary.length > LONGEST_SUMMARY ? `${summary.slice(0, LONGEST_SUMMARY)}…` : summary,
+    summary: summary.length > MAX_SUMMARY_LENGTH ? `${summary.slice(0, MAX_SUMMARY_LENGTH)}…` : summary,
     names: names.join(" "),
   };
 }

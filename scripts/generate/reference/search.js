@@ -3,7 +3,7 @@
  * still there when the user comes back from one of them.
  */
 
-const MOST_RESULTS = 50;
+const MAX_RESULTS = 50;
 const input = document.querySelector("#search");
 const status = document.querySelector("#search-status");
 const results = document.querySelector("#search-results");
@@ -65,8 +65,8 @@ async function search() {
     .map((entry) => ({ entry, rank: rankOf(entry, query, words) }))
     .filter(({ rank }) => rank !== undefined)
     .sort((left, right) => left.rank - right.rank);
-  results.replaceChildren(...found.slice(0, MOST_RESULTS).map(({ entry }) => itemOf(entry)));
-  const shown = found.length > MOST_RESULTS ? `, the first ${MOST_RESULTS} are shown` : "";
+  results.replaceChildren(...found.slice(0, MAX_RESULTS).map(({ entry }) => itemOf(entry)));
+  const shown = found.length > MAX_RESULTS ? `, the first ${MAX_RESULTS} are shown` : "";
   status.textContent = found.length === 0 ? "No results." : `${found.length} ${found.length === 1 ? "result" : "results"}${shown}`;
 }
 

@@ -10,7 +10,7 @@ import type { ToolCall, ToolDescription } from "./tool-set.ts";
 /** Number of times that a request is repeated before any of its answer has arrived. More would delay the error by half a minute. */
 const RETRIES = 2;
 /** Node.js closes connections that are silent for longer. */
-const LONGEST_SILENCE_MS = 295_000;
+const MAX_SILENCE_MS = 295_000;
 /** Marks the end of what Anthropic shall keep in its cache for the next request. */
 const CACHED = { anthropic: { cacheControl: { type: "ephemeral" } } } as const;
 
@@ -34,7 +34,7 @@ export async function streamRequest(
   signal: AbortSignal,
 ): Promise<ModelAnswer> {
   const { api, url } = endpoint;
-  const silenceMs = Math.min(endpoint.silenceMs, LONGEST_SILENCE_MS);
+  const silenceMs = Math.min(endpoint.silenceMs, MAX_SILENCE_MS);
   // Anthropic requires a limit. Its client library assumes a low one for models that it does not know.
   const maxOutputTokens = outputTokens ?? (api === "anthropic" ? LIMITS.modelOutput : undefined);
   const result = streamText({

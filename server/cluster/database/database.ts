@@ -23,7 +23,7 @@ export interface DatabaseOptions {
 
 /** Time after which an answer counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
 const ANSWER_MS = 5000;
-const LONGEST_ANSWER_MS = 600_000;
+const MAX_ANSWER_MS = 600_000;
 const CONNECT_MS = 5000;
 /** Initial and maximum delay before a statement is repeated, in ms. */
 const FIRST_RETRY_MS = 20;
@@ -123,7 +123,7 @@ export class Database {
         this.#setAway(error);
         if (performance.now() > deadline) throw Object.assign(new StorageError("away", "PostgreSQL does not answer."), { cause: error });
       }
-      if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, LONGEST_ANSWER_MS);
+      if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, MAX_ANSWER_MS);
       await sleep(Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS));
     }
   }

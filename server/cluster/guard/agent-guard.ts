@@ -12,7 +12,7 @@ import { GuardedProcesses, MARKER } from "./guarded-processes.ts";
 const PROGRAM = fileURLToPath(new URL("./guard-entry.js", import.meta.url));
 /** Time in which a new guard process has to answer, in ms. */
 const START_MS = 30_000;
-const LONGEST_CHECK_MS = 100;
+const MAX_CHECK_MS = 100;
 
 export interface AgentGuardOptions {
   /** ID of the gateway, or of the agent host. It marks the processes. */
@@ -47,7 +47,7 @@ export class AgentGuard implements WorkGuard {
     this.environment = { [MARKER]: marker };
     this.#log = log;
     this.#takeoverMs = takeoverMs;
-    this.#settings = { marker, killAfterMs, checkMs: Math.min(LONGEST_CHECK_MS, takeoverMs / 20) };
+    this.#settings = { marker, killAfterMs, checkMs: Math.min(MAX_CHECK_MS, takeoverMs / 20) };
     this.#processes = new GuardedProcesses(marker);
   }
 

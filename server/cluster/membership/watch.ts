@@ -38,11 +38,11 @@ export interface WatchStep {
   readonly gone: readonly string[];
 }
 
-const LONGEST_INTERVAL_MS = 500;
+const MAX_INTERVAL_MS = 500;
 
 /** Returns the time between two beats. */
 export function beatInterval(takeoverMs: number): number {
-  return Math.min(takeoverMs / 12, LONGEST_INTERVAL_MS);
+  return Math.min(takeoverMs / 12, MAX_INTERVAL_MS);
 }
 
 /** Returns the time until which agents may work. @param sentAt time at which the last stored beat was sent */

@@ -6,7 +6,7 @@ import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.
 export const OWNER_PATIENCE_MS = 10_000;
 /** Pauses between attempts in ms. They double from the first to the longest, and end early when the owner is gone. */
 const FIRST_PAUSE_MS = 20;
-const LONGEST_PAUSE_MS = 1000;
+const MAX_PAUSE_MS = 1000;
 
 /** Returns the error for a request that no owner has taken. */
 export function ownerUnavailable(): GatewayError {
@@ -54,7 +54,7 @@ export class OwnerSearch {
       mayRepeat: isMoving,
       pause: async (owner) => {
         await this.#pause(owner, Math.min(pauseMs, timeLeft()));
-        pauseMs = Math.min(Math.max(pauseMs * 2, FIRST_PAUSE_MS), LONGEST_PAUSE_MS);
+        pauseMs = Math.min(Math.max(pauseMs * 2, FIRST_PAUSE_MS), MAX_PAUSE_MS);
       },
     });
   }

@@ -47,7 +47,7 @@ interface Reading {
 /** Maximum number of entries that a reader gets at a time. */
 const BATCH = 200;
 const RETRY_MS = 1000;
-const LONGEST_RETRY_MS = 60_000;
+const MAX_RETRY_MS = 60_000;
 
 const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0)";
 /** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
@@ -159,7 +159,7 @@ export class JournalReaders {
     } catch (error) {
       if (this.#isClosing) return;
       this.#options.warn(tenantId, "", `reading the journal for ${definition.name} failed`, error);
-      const wait = Math.min((this.#options.retryMs ?? RETRY_MS) * 2 ** reading.failures++, LONGEST_RETRY_MS);
+      const wait = Math.min((this.#options.retryMs ?? RETRY_MS) * 2 ** reading.failures++, MAX_RETRY_MS);
       reading.timer = setTimeout(() => {
         reading.timer = undefined;
         this.#wake(tenantId, definition);

@@ -14,7 +14,7 @@ const REPORT_MS = 500;
 /** Delay before the result of an attempt is stored again if that failed, in ms. */
 const STORE_AGAIN_MS = 1000;
 /** Longest time for which Node sets a timer, in ms. */
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 export interface RunningJobOptions {
   readonly tenantId: string;
@@ -91,7 +91,7 @@ export class RunningJob {
     const { timeLimit } = definition;
     const limit = setTimeout(
       () => this.abort(new JobError(`The attempt exceeded its time limit of ${timeLimit / 1000} s.`)),
-      Math.min(timeLimit, LONGEST_TIMER_MS),
+      Math.min(timeLimit, MAX_TIMER_MS),
     );
     let grace: NodeJS.Timeout | undefined;
     const ignored = new Promise<never>((_, reject) => {

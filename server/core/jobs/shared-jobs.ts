@@ -21,7 +21,7 @@ export interface Share {
 /** Range of the random delay before a gateway looks for jobs, for each other gateway, in ms. */
 const SPREAD_MS = 5;
 /** Limit of that range, and of the delay for running jobs, in ms. */
-const LONGEST_DELAY_MS = 100;
+const MAX_DELAY_MS = 100;
 
 /** Divides the jobs of tenants among the gateways of a cluster. */
 export class SharedJobs {
@@ -40,7 +40,7 @@ export class SharedJobs {
   async share(tenantId: string, running: number): Promise<Share> {
     const { storage, gateways, now } = this.#options;
     const others = gateways.others.length;
-    if (others > 0) await delay(Math.min(running, LONGEST_DELAY_MS) + Math.random() * Math.min(others * SPREAD_MS, LONGEST_DELAY_MS));
+    if (others > 0) await delay(Math.min(running, MAX_DELAY_MS) + Math.random() * Math.min(others * SPREAD_MS, MAX_DELAY_MS));
     const time = now();
     const { sql, params } = peekJobs(time);
     const [row] = await storage.query<{ due: number; at: number | null }>({ kind: "registry", tenantId }, sql, params);

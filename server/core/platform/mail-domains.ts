@@ -12,7 +12,7 @@ export interface ConfirmedDomain {
   readonly confirmedAt: number;
 }
 
-const LONGEST_DOMAIN = 253;
+const MAX_DOMAIN_LENGTH = 253;
 const DOMAIN = /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+(?!\d+$)[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 /** Characters that the conversion to ASCII takes for parts of a URL, and removes. */
@@ -21,7 +21,7 @@ const OF_URLS = /[\s/?#@:\\%]/;
 /** Returns a mail domain in the form in which it is stored; null if the text is none. */
 export function normalizeDomain(text: string): string | null {
   const domain = OF_URLS.test(text) ? "" : domainToASCII(text);
-  return domain.length <= LONGEST_DOMAIN && DOMAIN.test(domain) ? domain : null;
+  return domain.length <= MAX_DOMAIN_LENGTH && DOMAIN.test(domain) ? domain : null;
 }
 
 /** Mail domains of tenants. Subdomains are domains of their own. */

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type RequestListener } from "node:h
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { HostNotPermittedError, LONGEST_RESPONSE, REQUEST_MS, restrictedFetch, restrictedStreamingFetch } from "./restricted-fetch.ts";
+import { HostNotPermittedError, MAX_RESPONSE_BYTES, REQUEST_MS, restrictedFetch, restrictedStreamingFetch } from "./restricted-fetch.ts";
 
 const PERMITTED = "127.0.0.1";
 const FORBIDDEN = "127.0.0.2";
@@ -84,9 +84,9 @@ test("redirects are not followed", async () => {
 test("a response may have the maximum size, and not one byte more", async () => {
   const port = await serve(PERMITTED, ({ url = "" }, response) => void response.end(Buffer.alloc(Number(url.slice(1)))));
   const send = restrictedFetch([PERMITTED]);
-  const response = await send(`http://${PERMITTED}:${port}/${LONGEST_RESPONSE}`);
-  expect((await response.arrayBuffer()).byteLength).toBe(LONGEST_RESPONSE);
-  await expect(send(`http://${PERMITTED}:${port}/${LONGEST_RESPONSE + 1}`)).rejects.toThrow("exceeds the maximum size");
+  const response = await send(`http://${PERMITTED}:${port}/${MAX_RESPONSE_BYTES}`);
+  expect((await response.arrayBuffer()).byteLength).toBe(MAX_RESPONSE_BYTES);
+  await expect(send(`http://${PERMITTED}:${port}/${MAX_RESPONSE_BYTES + 1}`)).rejects.toThrow("exceeds the maximum size");
 });
 
 test.each(["look-up", "response", "rest of a response"])("a request ends in time without a %s", async (missing) => {

@@ -10,14 +10,14 @@ import { AddressRanges, canonicalAddress } from "../config/address-ranges.ts";
 /** Time for a request, from the look-up to the last byte of the response, in ms. */
 export const REQUEST_MS = 5000;
 /** Maximum size of a response body in bytes. */
-export const LONGEST_RESPONSE = 1_048_576;
+export const MAX_RESPONSE_BYTES = 1_048_576;
 /** Statuses of responses that have no body. */
 const WITHOUT_BODY = [204, 205, 304];
 
 /** Error message for a field with a URL outside of the networks that webhooks may reach. */
 export const NOT_PERMITTED = "must not be in a private network, unless the operator permits it by WEBHOOK_ALLOW";
 
-/** Limits of a request, by default `REQUEST_MS` and `LONGEST_RESPONSE`. */
+/** Limits of a request, by default `REQUEST_MS` and `MAX_RESPONSE_BYTES`. */
 export interface RequestBounds {
   readonly timeoutMs?: number;
   readonly maxBytes?: number;
@@ -72,7 +72,7 @@ export function restrictedRequest(networks: readonly string[], resolve: Resolve 
 export function restrictedFetch(
   networks: readonly string[],
   resolve?: Resolve,
-  { timeoutMs = REQUEST_MS, maxBytes = LONGEST_RESPONSE }: RequestBounds = {},
+  { timeoutMs = REQUEST_MS, maxBytes = MAX_RESPONSE_BYTES }: RequestBounds = {},
 ): typeof fetch {
   const open = restrictedRequest(networks, resolve);
   return async (input, init) => {

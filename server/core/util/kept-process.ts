@@ -11,7 +11,7 @@ export interface KeptProcessOptions {
 
 /** Delay before a restart, in ms. Doubles after each crash. */
 const PAUSE_MS = 50;
-const LONGEST_PAUSE_MS = 5000;
+const MAX_PAUSE_MS = 5000;
 /** Uptime after which a start counts as successful, in ms. */
 const SETTLED_MS = 10_000;
 /** Time limit for a graceful shutdown, in ms. The process is killed afterwards. */
@@ -65,7 +65,7 @@ export class KeptProcess {
       this.#hasFailed = true;
       if (performance.now() - began > SETTLED_MS) failures = 0;
       this.#options.onExit(how);
-      await delay(Math.min(LONGEST_PAUSE_MS, PAUSE_MS * 2 ** failures), undefined, { signal, ref: false }).catch(() => undefined);
+      await delay(Math.min(MAX_PAUSE_MS, PAUSE_MS * 2 ** failures), undefined, { signal, ref: false }).catch(() => undefined);
       failures += 1;
     }
   }

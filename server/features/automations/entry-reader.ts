@@ -27,7 +27,7 @@ export interface EntryReaderOptions {
 }
 
 /** Maximum number of runs that cause each other. */
-const LONGEST_CHAIN = 3;
+const MAX_CHAIN_LENGTH = 3;
 const FIND_CAUSE = `
   SELECT max(depth) AS depth FROM automation_runs WHERE id IN (?, ?) OR (session_id = ? AND turn_id = ?)`;
 
@@ -71,7 +71,7 @@ async function runFor(
   const params = [runId, entry.correlation_id ?? "", subjectId, turnId];
   const [cause] = await storage.query<{ depth: number | null }>(registry, FIND_CAUSE, params);
   const depth = cause?.depth == null ? 0 : cause.depth + 1;
-  if (depth >= LONGEST_CHAIN) return [];
+  if (depth >= MAX_CHAIN_LENGTH) return [];
   const event = presentEntry(owner.tenantId, entry, isAuditor);
   return addRun(automation, { cause: "event", plannedAt: entry.time, input: { event }, delivery: entry.id, depth }, now());
 }

@@ -16,7 +16,7 @@ class EmbeddingError extends Error {
 const REJECTED: readonly number[] = [400, 413, 422];
 /** A text that every model accepts. */
 const PROBE = "search";
-const MOST_DIMENSIONS = 8192;
+const MAX_DIMENSIONS = 8192;
 
 /** Turns texts into vectors by an API with OpenAI's `/embeddings`. */
 export class EmbeddingModel {
@@ -72,5 +72,5 @@ export class EmbeddingModel {
 }
 
 function isVector(value: unknown): value is number[] {
-  return Array.isArray(value) && value.length > 0 && value.length <= MOST_DIMENSIONS && value.every(Number.isFinite);
+  return Array.isArray(value) && value.length > 0 && value.length <= MAX_DIMENSIONS && value.every(Number.isFinite);
 }

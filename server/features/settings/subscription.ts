@@ -3,8 +3,8 @@ import type { Membership } from "../../core/request/membership.ts";
 import type { ConfigSubscriber } from "./config-caller.ts";
 
 /** Maximum number, and total length, of notifications that are queued until a subscription is live. */
-const MOST_WAITING = 10_000;
-const MOST_WAITING_LENGTH = 32 * 1024 * 1024;
+const MAX_WAITING = 10_000;
+const MAX_WAITING_LENGTH = 32 * 1024 * 1024;
 
 /** Subscription of one connection to one namespace. */
 export class Subscription {
@@ -55,7 +55,7 @@ export class Subscription {
     }
     this.#waiting.push({ revision, notification });
     this.#waitingLength += notification.length;
-    if (this.#waiting.length <= MOST_WAITING && this.#waitingLength <= MOST_WAITING_LENGTH) return;
+    if (this.#waiting.length <= MAX_WAITING && this.#waitingLength <= MAX_WAITING_LENGTH) return;
     this.#drop();
     this.#droppedUpTo = revision;
   }

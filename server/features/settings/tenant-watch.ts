@@ -18,7 +18,7 @@ export interface TenantWatchOptions {
 
 /** Delay before a failed watch is reopened, in ms. Doubles after each failure. */
 const PAUSE_MS = 100;
-const LONGEST_PAUSE_MS = 10_000;
+const MAX_PAUSE_MS = 10_000;
 
 /** Watch of a tenant's whole configuration. Reconnects until it is closed. */
 export class TenantWatch {
@@ -80,7 +80,7 @@ export class TenantWatch {
       }
       this.#lost();
       if (this.#isClosed) return;
-      await delay(Math.min(LONGEST_PAUSE_MS, PAUSE_MS * 2 ** failures), undefined, { ref: false });
+      await delay(Math.min(MAX_PAUSE_MS, PAUSE_MS * 2 ** failures), undefined, { ref: false });
       failures += 1;
     }
   }

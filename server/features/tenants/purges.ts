@@ -33,7 +33,7 @@ export interface PurgesOptions {
 const STOP = "stop";
 /** Delay before a failed step runs again, in ms. It doubles with each failure. */
 const RETRY_MS = 250;
-const LONGEST_RETRY_MS = 60_000;
+const MAX_RETRY_MS = 60_000;
 /** Time that a running step has to end when the gateway shuts down, in ms. The next start repeats one that does not. */
 const SHUTDOWN_MS = 2000;
 
@@ -106,7 +106,7 @@ export class Purges {
       const again = () => {
         if (!this.#isClosing) void this.#attempt(tenantId, failures + 1, isStopped);
       };
-      setTimeout(again, Math.min(RETRY_MS * 2 ** failures, LONGEST_RETRY_MS)).unref();
+      setTimeout(again, Math.min(RETRY_MS * 2 ** failures, MAX_RETRY_MS)).unref();
     }
   }
 

@@ -6,8 +6,8 @@ import {
   FAILING_MS,
   FAILURES_BEFORE_REST,
   FIRST_REST_MS,
-  LONGEST_REST_MS,
-  LONGEST_RETRY_AFTER_MS,
+  MAX_COOLDOWN_MS,
+  MAX_RETRY_AFTER_MS,
 } from "./endpoint-health.ts";
 
 const HEALTHY: EndpointHealth = { failures: 0, failingSince: null, restsUntil: null };
@@ -26,7 +26,7 @@ test("an endpoint rests after five failures in a row, each time twice as long, u
   }
   const minutes = [1, 2, 4, 8, 16, 32, 60, 60, 60];
   expect(rests).toEqual([null, null, null, null, ...minutes.map((count) => count * FIRST_REST_MS)]);
-  expect(rests.at(-1)).toBe(LONGEST_REST_MS);
+  expect(rests.at(-1)).toBe(MAX_COOLDOWN_MS);
   expect(health.failingSince).toBe(1000);
 });
 
@@ -38,7 +38,7 @@ test("requests that were on their way when a rest began do not make it longer", 
 
 test("an endpoint can ask for a rest of up to a day", () => {
   expect(afterFailure(HEALTHY, failure(1000, { retryAt: 61_000 }), 1000)).toMatchObject({ failures: 1, restsUntil: 61_000 });
-  expect(afterFailure(HEALTHY, failure(1000, { retryAt: 10 ** 12 }), 1000).restsUntil).toBe(1000 + LONGEST_RETRY_AFTER_MS);
+  expect(afterFailure(HEALTHY, failure(1000, { retryAt: 10 ** 12 }), 1000).restsUntil).toBe(1000 + MAX_RETRY_AFTER_MS);
 });
 
 test("a webhook is disabled when its endpoint is gone, or has failed for three days", () => {

@@ -4,11 +4,11 @@ import type { EndpointAnswer } from "./endpoint-client.ts";
 export const FAILURES_BEFORE_REST = 5;
 /** Duration of the first rest, in ms. Each failure after a rest doubles it. */
 export const FIRST_REST_MS = 60_000;
-export const LONGEST_REST_MS = 3_600_000;
+export const MAX_COOLDOWN_MS = 3_600_000;
 /** Time without a success after which a webhook is disabled, in ms. */
 export const FAILING_MS = 3 * 86_400_000;
 /** Longest time for which an endpoint can ask for a rest, in ms. */
-export const LONGEST_RETRY_AFTER_MS = 86_400_000;
+export const MAX_RETRY_AFTER_MS = 86_400_000;
 
 const GONE = 410;
 
@@ -37,8 +37,8 @@ export function afterFailure(
   const isCounted = health.restsUntil === null || at >= health.restsUntil;
   const failures = health.failures + (isCounted ? 1 : 0);
   const doublings = failures - FAILURES_BEFORE_REST;
-  const rest = isCounted && doublings >= 0 ? now + Math.min(LONGEST_REST_MS, FIRST_REST_MS * 2 ** doublings) : 0;
-  const asked = retryAt === null ? 0 : Math.min(retryAt, now + LONGEST_RETRY_AFTER_MS);
+  const rest = isCounted && doublings >= 0 ? now + Math.min(MAX_COOLDOWN_MS, FIRST_REST_MS * 2 ** doublings) : 0;
+  const asked = retryAt === null ? 0 : Math.min(retryAt, now + MAX_RETRY_AFTER_MS);
   const restsUntil = Math.max(health.restsUntil ?? 0, rest, asked);
   return { failures, failingSince, restsUntil: restsUntil === 0 ? null : restsUntil, disabled };
 }

@@ -7,7 +7,7 @@ import type { ResumableUploads } from "./resumable-uploads.ts";
 import { checkContentType, checkVersion, readMetadata, UPLOADS_PATH } from "./tus-protocol.ts";
 
 /** REST operations of `/api/v1/uploads`: the core of the tus protocol, with creation, expiration and termination. */
-export class ResumableOperations implements rest.UploadsOperations<Call> {
+export class UploadsOperations implements rest.UploadsOperations<Call> {
   readonly #uploads: ResumableUploads;
 
   constructor(uploads: ResumableUploads) {

@@ -12,7 +12,7 @@ import { newestFirst } from "./newest-first.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
 /** REST operations of `/api/v1/files`. */
-export class UploadsOperations implements rest.FilesOperations<Call> {
+export class FilesOperations implements rest.FilesOperations<Call> {
   readonly #uploads: Uploads;
   readonly #links: FileLinks;
 

@@ -7,7 +7,7 @@ import { paginate } from "../../core/request/paging.ts";
 import type { FilesService } from "./files-service.ts";
 
 /** REST operations of `/api/v1/sessions/{sessionId}/files`. They use the same service as `/ws`. */
-export class FilesOperations implements rest.SessionFilesOperations<Call> {
+export class SessionFilesOperations implements rest.SessionFilesOperations<Call> {
   readonly #files: FilesService;
 
   constructor(files: FilesService) {

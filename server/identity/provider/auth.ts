@@ -10,7 +10,7 @@ import type { IdentityDatabase } from "./database.ts";
 import { checkAddressConfirmed, checkSignIn, endpoints, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import { type Mail, mailBy, type SendMail } from "./mail.ts";
-import { hasAllowedLength, LONGEST_PASSWORD, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
+import { hasAllowedLength, MAX_PASSWORD_LENGTH, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
 import { ADDRESS_HEADER, AUDIENCE, AUTH_PATH, type IdentitySettings, KEYS_PATH, TOKEN_LIFETIME_S } from "./protocol.ts";
 import { OTHERS, type RateLimits, RULES } from "./rate-limits.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
@@ -118,7 +118,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     emailAndPassword: {
       enabled: true,
       minPasswordLength: SHORTEST_PASSWORD,
-      maxPasswordLength: LONGEST_PASSWORD,
+      maxPasswordLength: MAX_PASSWORD_LENGTH,
       revokeSessionsOnPasswordReset: true,
       ...(send === null
         ? {}

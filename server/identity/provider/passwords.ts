@@ -3,14 +3,14 @@ import { isBreached } from "./breached-passwords.ts";
 /** Minimum length of a password that is the only factor, as NIST SP 800-63B requires it. */
 export const SHORTEST_PASSWORD = 15;
 /** Maximum length of a password. Bounds the time that its checks take. */
-export const LONGEST_PASSWORD = 128;
+export const MAX_PASSWORD_LENGTH = 128;
 /** Minimum number of different characters. Rejects `aaaaaaaaaaaaaaa` and `121212121212121`. */
 const DIFFERENT = 6;
 /** Beginnings of the passwords that are tried first; lists of leaked ones contain few others of this length. */
 const COMMON = ["password", "qwertyuiop", "1234567890", "0123456789", "abcdefghij", "iloveyou", "letmein", "welcome", "diminuendo"];
 
 export function hasAllowedLength({ length }: string): boolean {
-  return length >= SHORTEST_PASSWORD && length <= LONGEST_PASSWORD;
+  return length >= SHORTEST_PASSWORD && length <= MAX_PASSWORD_LENGTH;
 }
 
 /** Returns why a password would be guessed early; null if it is good, or has a length that the library refuses. */

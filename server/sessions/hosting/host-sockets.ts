@@ -7,7 +7,7 @@ import { HostLink } from "./host-link.ts";
 import { takenSocket } from "./host-protocol.ts";
 
 /** Longest path of a socket that every system accepts, in bytes. */
-const LONGEST_SOCKET = 100;
+const MAX_SOCKET_PATH_BYTES = 100;
 
 /** Beginning of the names of sockets whose hosts take new agents of every gateway. */
 export const KEPT = "kept-";
@@ -62,6 +62,6 @@ export async function keptSocket(dataDir: string): Promise<string> {
 /** Returns the folder for the sockets of a gateway: in its data folder, unless that has a long path. */
 function folderFor(dataDir: string): string {
   const inside = join(dataDir, "hosts");
-  if (Buffer.byteLength(takenSocket(join(inside, `${KEPT}12345678.sock`))) <= LONGEST_SOCKET) return inside;
+  if (Buffer.byteLength(takenSocket(join(inside, `${KEPT}12345678.sock`))) <= MAX_SOCKET_PATH_BYTES) return inside;
   return join(tmpdir(), `diminuendo-${createHash("sha256").update(dataDir).digest("hex").slice(0, 16)}`);
 }

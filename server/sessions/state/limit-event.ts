@@ -11,7 +11,7 @@ const HEAD_BYTES = 256;
 /** Maximum size of the text in an event whose other fields are small. */
 const TEXT_BYTES = LIMITS.eventBytes - 16 * HEAD_BYTES;
 /** Maximum size of a UTF-16 unit in JSON, in bytes. */
-const LONGEST_ESCAPE = 6;
+const MAX_ESCAPE_LENGTH = 6;
 
 /** Fields with content of the agent. If truncation is not sufficient, they are removed in this order until the event fits. */
 const FREE_FIELDS = [
@@ -56,7 +56,7 @@ export function limitEvent<Event extends DurableEventBody>(event: Event): Event 
 
 /** Truncates the text of a turn to what fits into one event, with a note of how much is missing. The log has the whole text. */
 export function limitTurnText(text: string): string {
-  if (text.length * LONGEST_ESCAPE <= TEXT_BYTES) return text;
+  if (text.length * MAX_ESCAPE_LENGTH <= TEXT_BYTES) return text;
   // Each unit has at least one byte. Measure no more than could fit: measuring a very long text takes seconds.
   let end = Math.min(text.length, TEXT_BYTES);
   for (let bytes = jsonBytes(text.slice(0, end)); bytes > TEXT_BYTES; bytes = jsonBytes(text.slice(0, end))) {

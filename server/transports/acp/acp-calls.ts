@@ -45,7 +45,7 @@ const LONG: ReadonlySet<string> = new Set<AgentMethod>(["session/prompt"]);
 /** Results longer than this wait until the client has read previous messages, in UTF-16 units. */
 const LARGE_RESULT = 64 * 1024;
 /** Maximum number of validation errors in a response. */
-const MOST_DETAILS = 20;
+const MAX_DETAILS = 20;
 
 /** Processes the messages of ACP clients: authenticate, authorize, validate, handle, reply. */
 export class AcpCalls {
@@ -198,7 +198,7 @@ function isCallable(method: string): method is Exclude<AgentMethod, "session/can
 /** @throws GatewayError INVALID_MESSAGE */
 function check(validate: Validator, params: Params): void {
   if (validate(params)) return;
-  const details = explain(validate.errors).slice(0, MOST_DETAILS);
+  const details = explain(validate.errors).slice(0, MAX_DETAILS);
   throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
 }
 

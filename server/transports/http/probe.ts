@@ -1,7 +1,7 @@
 import { PATHS } from "../../../generated/gateway/paths.ts";
 
 /** Maximum size of a probe in bytes. Longer requests are passed to the HTTP server. */
-const LONGEST_BYTES = 1024;
+const MAX_BYTES = 1024;
 const REQUEST_LINE = `GET ${PATHS["Operations.health"]} HTTP/1.1`;
 /** Headers that do not affect the response. */
 const HARMLESS = new Set(["user-agent", "accept", "accept-encoding", "accept-language"]);
@@ -17,7 +17,7 @@ export type Probe = "keep-alive" | "close";
  * @returns null for any other request, which the HTTP server handles
  */
 export function readProbe(chunk: Buffer, acceptsHost: (host: string) => boolean = () => true): Probe | null {
-  if (chunk.length > LONGEST_BYTES) return null;
+  if (chunk.length > MAX_BYTES) return null;
   const [requestLine, ...headers] = chunk.toString("latin1").split("\r\n");
   if (requestLine !== REQUEST_LINE || headers.pop() !== "" || headers.pop() !== "") return null;
   let hosts = 0;

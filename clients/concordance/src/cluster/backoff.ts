@@ -1,6 +1,6 @@
 /** Minimum and maximum delay between attempts, in ms. */
 const SHORTEST_MS = 25;
-const LONGEST_MS = 500;
+const MAX_MS = 500;
 /** Growth factor of the delay. It is small because a new leader is usually elected within a few hundred ms. */
 const GROWTH = 1.15;
 /** Maximum random reduction of a delay, as a fraction. It prevents clients from retrying all at once. */
@@ -13,5 +13,5 @@ const JITTER = 0.25;
  * @param random from 0 to 1
  */
 export function retryDelay(failures: number, random: number): number {
-  return Math.min(LONGEST_MS, SHORTEST_MS * GROWTH ** failures) * (1 - JITTER * random);
+  return Math.min(MAX_MS, SHORTEST_MS * GROWTH ** failures) * (1 - JITTER * random);
 }

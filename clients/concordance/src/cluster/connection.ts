@@ -42,7 +42,7 @@ export interface ConnectionOwner {
 /** Time limit for opening a connection, in ms. */
 const OPEN_MS = 1000;
 /** Maximum size of a received frame, in bytes. Well above the largest page of entries. */
-const MOST_BYTES = 32 * 1024 * 1024;
+const MAX_BYTES = 32 * 1024 * 1024;
 /** Maximum length read from the response that rejects an upgrade, in UTF-16 code units. */
 const REFUSAL_LENGTH = 4096;
 
@@ -73,7 +73,7 @@ export class Connection {
     const webSocket = new WebSocket(`ws://${address}/stream`, [SUBPROTOCOL], {
       headers: { authorization: `Bearer ${apiKey}` },
       perMessageDeflate: false,
-      maxPayload: MOST_BYTES,
+      maxPayload: MAX_BYTES,
     });
     this.#webSocket = webSocket;
     this.#opening = setTimeout(() => this.#disconnect(this.#unreachable(`no response within ${OPEN_MS} ms`)), OPEN_MS);

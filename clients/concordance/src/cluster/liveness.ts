@@ -6,7 +6,7 @@ const ANSWER_MS = 2000;
 /**
  * Maximum time counted between two checks, in ms, so that a suspended process does not take its own delay for the node's silence.
  */
-const MOST_COUNTED_MS = 500;
+const MAX_COUNTED_MS = 500;
 
 /** Distinguishes a dead connection from an idle one. */
 export class LivenessMonitor {
@@ -37,7 +37,7 @@ export class LivenessMonitor {
       this.#unansweredMs = null;
       return "nothing";
     }
-    const counted = Math.min(elapsed, MOST_COUNTED_MS);
+    const counted = Math.min(elapsed, MAX_COUNTED_MS);
     this.#silentMs += counted;
     if (this.#unansweredMs !== null) {
       this.#unansweredMs += counted;

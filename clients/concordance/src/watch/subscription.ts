@@ -9,8 +9,8 @@ import { ResumeCursor } from "./resume-cursor.ts";
 import type { WatchConnections } from "./watch-connections.ts";
 
 /** Limits of the buffer, in changes and bytes. When one is reached, the subscription pauses until a quarter is left. */
-const MOST_CHANGES = 10_000;
-const MOST_BYTES = 32 * 1024 * 1024;
+const MAX_CHANGES = 10_000;
+const MAX_BYTES = 32 * 1024 * 1024;
 const RESUME_SHARE = 0.25;
 /** Delay before a node that is behind the cursor is tried again, after the others, in ms. */
 const BEHIND_MS = 100;
@@ -100,7 +100,7 @@ export class Subscription implements Routed, Listener {
   ): void {
     if (!this.#isLive || !this.#cursor.take(revision)) return;
     this.#buffer.push({ namespace, key, op, value, version, revision, updatedBy, updatedAt }, bytes);
-    if (this.#buffer.changes < MOST_CHANGES && this.#buffer.bytes < MOST_BYTES) return;
+    if (this.#buffer.changes < MAX_CHANGES && this.#buffer.bytes < MAX_BYTES) return;
     this.#isPaused = true;
     this.#leave();
   }
@@ -119,7 +119,7 @@ export class Subscription implements Routed, Listener {
   /** A change was taken from the buffer: resumes if it has room. */
   taken(): void {
     const { changes, bytes } = this.#buffer;
-    if (this.#isOver || !this.#isPaused || changes > MOST_CHANGES * RESUME_SHARE || bytes > MOST_BYTES * RESUME_SHARE) return;
+    if (this.#isOver || !this.#isPaused || changes > MAX_CHANGES * RESUME_SHARE || bytes > MAX_BYTES * RESUME_SHARE) return;
     this.#isPaused = false;
     this.#connections.router.route(this);
   }

@@ -6,7 +6,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { RoleField } from "./role-select.tsx";
 
-export interface AddMemberProperties {
+export interface AddMemberProps {
   /** Roles that the person may give. */
   readonly roles: readonly RoleDefinition[];
   readonly onAdded: () => void;
@@ -14,7 +14,7 @@ export interface AddMemberProperties {
 }
 
 /** Adds somebody who has an account at the identity provider. */
-export function AddMemberDialog({ roles, onAdded, onClose }: AddMemberProperties): JSX.Element {
+export function AddMemberDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.Element {
   const add = async ({ userId = "", role = "" }: Readonly<Record<string, string>>) => {
     const isPredefined = roles.some(({ name, predefined }) => name === role && predefined);
     await client.manageMembers({

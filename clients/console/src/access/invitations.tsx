@@ -9,14 +9,14 @@ import { clockTime } from "../texts/format.ts";
 import { ListSection } from "./list-section.tsx";
 import type { Listed } from "./use-access.ts";
 
-interface InvitationsProperties {
+interface InvitationsProps {
   readonly list: Listed<Invitation>;
   /** Returns the name of a member in a sentence. */
   readonly nameOf: (userId: string) => string;
 }
 
 /** Invitations that nobody has accepted yet. */
-export function Invitations({ list, nameOf }: InvitationsProperties): JSX.Element | null {
+export function Invitations({ list, nameOf }: InvitationsProps): JSX.Element | null {
   const [rejection, setRejection] = useState<Rejection | null>(null);
   const withdraw = async (invitationId: string) => {
     setRejection(null);

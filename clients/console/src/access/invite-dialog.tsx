@@ -7,7 +7,7 @@ import { clockTime } from "../texts/format.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
-import type { AddMemberProperties } from "./add-member-dialog.tsx";
+import type { AddMemberProps } from "./add-member-dialog.tsx";
 import { OneTimeText } from "./one-time-text.tsx";
 import { requested } from "./requested.ts";
 import { RoleField } from "./role-select.tsx";
@@ -16,7 +16,7 @@ import { RoleField } from "./role-select.tsx";
 const WEEK = 168;
 
 /** Invites somebody by a link, which the gateway mails, or the person hands on. */
-export function InviteDialog({ roles, onAdded, onClose }: AddMemberProperties): JSX.Element {
+export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.Element {
   const [invitation, setInvitation] = useState<InvitationWithToken | null>(null);
   const invite = async ({ email = "", role = "", hours = "" }: Readonly<Record<string, string>>) => {
     const address = email.trim();

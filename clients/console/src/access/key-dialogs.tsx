@@ -10,7 +10,7 @@ import { SelectField } from "../ui/select-field.tsx";
 import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
 import { requested } from "./requested.ts";
 
-interface KeyDialogProperties {
+interface KeyDialogProps {
   readonly apiKey: ApiKey;
   /** Called after the change, with the key if it has a new secret. */
   readonly onDone: (key?: ApiKeyWithSecret) => void;
@@ -24,7 +24,7 @@ const USUAL_DAYS = 90;
 const UNCHANGED = "unchanged";
 const HOUR_MINUTES = 60;
 
-interface EditKeyProperties extends Omit<KeyDialogProperties, "apiKey"> {
+interface EditKeyProps extends Omit<KeyDialogProps, "apiKey"> {
   /** The key to change; undefined to create one. */
   readonly apiKey: ApiKey | undefined;
   /** Permissions that the person has. */
@@ -32,7 +32,7 @@ interface EditKeyProperties extends Omit<KeyDialogProperties, "apiKey"> {
 }
 
 /** Creates an API key, or changes one. */
-export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProperties): JSX.Element {
+export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProps): JSX.Element {
   const submit = async ({ name = "", expiry = "", addresses = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const permissions = chosenPermissions(data);
     if (permissions.length === 0) throw new Error(text.choosePermission);
@@ -80,7 +80,7 @@ export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyPropertie
 }
 
 /** Gives a key another secret. */
-export function RotateKeyDialog({ apiKey, onDone, onClose }: KeyDialogProperties): JSX.Element {
+export function RotateKeyDialog({ apiKey, onDone, onClose }: KeyDialogProps): JSX.Element {
   const rotate = async ({ overlap = "" }: Readonly<Record<string, string>>) => {
     const rotation = { apiKeyId: apiKey.id, body: { overlapMinutes: Number(overlap) } };
     onDone((await requested(() => rest.apiKeys.rotate(rotation))).body);
@@ -100,7 +100,7 @@ export function RotateKeyDialog({ apiKey, onDone, onClose }: KeyDialogProperties
   );
 }
 
-export function DeleteKeyDialog({ apiKey, onDone, onClose }: KeyDialogProperties): JSX.Element {
+export function DeleteKeyDialog({ apiKey, onDone, onClose }: KeyDialogProps): JSX.Element {
   const remove = async () => {
     await requested(() => rest.apiKeys.delete({ apiKeyId: apiKey.id }));
     onDone();

@@ -6,7 +6,7 @@ import { clockTime, dateOf } from "../texts/format.ts";
 import { Menu } from "../ui/menu.tsx";
 import { PermissionList } from "./permission-choice.tsx";
 
-interface KeyRowProperties {
+interface KeyRowProps {
   readonly apiKey: ApiKey;
   /** Name of the member for whom the key acts; null for the person's own keys. */
   readonly owner: string | null;
@@ -16,7 +16,7 @@ interface KeyRowProperties {
 }
 
 /** An API key, and what can be done with it. Only its owner can change it. */
-export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProperties): JSX.Element {
+export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProps): JSX.Element {
   const { id, name, permissions, allowedAddresses, previousExpiresAt } = apiKey;
   const previousWorks = previousExpiresAt !== undefined && Date.parse(previousExpiresAt) > now.value;
   return (

@@ -9,7 +9,7 @@ import type { Listed } from "./use-access.ts";
 /** Number of items from which on a list can be searched. */
 const SEARCHED_FROM = 10;
 
-interface ListSectionProperties<Item> {
+interface ListSectionProps<Item> {
   readonly title: string;
   readonly description?: string;
   readonly list: Listed<Item>;
@@ -28,7 +28,7 @@ interface ListSectionProperties<Item> {
 }
 
 /** A titled list with a search field if it is long. `find` in the address fills the field. */
-export function ListSection<Item>(properties: ListSectionProperties<Item>): JSX.Element {
+export function ListSection<Item>(properties: ListSectionProps<Item>): JSX.Element {
   const { title, description, list, empty, searchLabel, matches = () => true, action, isPartial, footer, children } = properties;
   const [search, setSearch] = useState(() => new URLSearchParams(location.search).get("find") ?? "");
   const items = list.value ?? [];

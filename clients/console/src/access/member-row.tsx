@@ -11,7 +11,7 @@ import { Icon } from "../ui/icon.tsx";
 import { changeableMember } from "./member-rules.ts";
 import { RemoveMemberDialog } from "./remove-member-dialog.tsx";
 
-interface MemberRowProperties {
+interface MemberRowProps {
   readonly member: Member;
   readonly members: readonly Member[];
   readonly invitations: readonly Invitation[];
@@ -24,7 +24,7 @@ interface MemberRowProperties {
   readonly onChange: () => void;
 }
 
-export function MemberRow({ member, members, invitations, person, roles, assignable, onChange }: MemberRowProperties): JSX.Element {
+export function MemberRow({ member, members, invitations, person, roles, assignable, onChange }: MemberRowProps): JSX.Element {
   const { userId, email, createdAt } = member;
   const name = email ?? userId;
   const role = member.customRole ?? member.role;

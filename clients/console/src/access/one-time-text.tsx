@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
 import { accessText as text } from "../texts/access.ts";
 
-interface OneTimeTextProperties {
+interface OneTimeTextProps {
   readonly label: string;
   readonly content: string;
   /** Text of the button that copies it. */
@@ -10,7 +10,7 @@ interface OneTimeTextProperties {
 }
 
 /** A secret that the gateway does not show again. */
-export function OneTimeText({ label, content, copy }: OneTimeTextProperties): JSX.Element {
+export function OneTimeText({ label, content, copy }: OneTimeTextProps): JSX.Element {
   return (
     <div class="one-time">
       <input class="input mono" aria-label={label} readOnly value={content} onFocus={({ currentTarget }) => currentTarget.select()} />

@@ -3,14 +3,14 @@ import type { Permission } from "../../../typescript/src/index.ts";
 import { accessText as text } from "../texts/access.ts";
 import { type PermissionGroup, permissionGroups } from "./permission-groups.ts";
 
-interface PermissionChoiceProperties {
+interface PermissionChoiceProps {
   /** Permissions that can be chosen. */
   readonly offered: readonly Permission[];
   readonly chosen: readonly Permission[];
 }
 
 /** Part of a form in which permissions are chosen. Their fields have the name `permission`. */
-export function PermissionChoice({ offered, chosen }: PermissionChoiceProperties): JSX.Element {
+export function PermissionChoice({ offered, chosen }: PermissionChoiceProps): JSX.Element {
   return (
     <div class="permissions">
       {permissionGroups(offered).map((group) => (

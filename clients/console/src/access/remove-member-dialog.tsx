@@ -5,7 +5,7 @@ import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { useApiKeys } from "./use-access.ts";
 
-interface RemoveMemberDialogProperties {
+interface RemoveMemberDialogProps {
   readonly member: Member;
   readonly isSelf: boolean;
   /** Number of open invitations that the member has made. */
@@ -15,7 +15,7 @@ interface RemoveMemberDialogProperties {
 }
 
 /** Says what ends with a membership, and ends it. */
-export function RemoveMemberDialog({ member, isSelf, invitations, onRemoved, onClose }: RemoveMemberDialogProperties): JSX.Element {
+export function RemoveMemberDialog({ member, isSelf, invitations, onRemoved, onClose }: RemoveMemberDialogProps): JSX.Element {
   const { userId, email } = member;
   const keys = useApiKeys().value?.filter(({ createdBy }) => createdBy === userId).length ?? 0;
   const remove = async () => {

@@ -8,7 +8,7 @@ import { Field, Form } from "../ui/form.tsx";
 import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
 import { requested } from "./requested.ts";
 
-interface RoleDialogProperties {
+interface RoleDialogProps {
   /** The role to change; undefined to create one. */
   readonly role: RoleDefinition | undefined;
   /** Permissions that the person has. */
@@ -18,7 +18,7 @@ interface RoleDialogProperties {
 }
 
 /** Creates a role of the tenant's own, or changes one. */
-export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProperties): JSX.Element {
+export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProps): JSX.Element {
   const submit = async ({ name = "", description = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const body = { description: description.trim(), permissions: chosenPermissions(data) };
     // A new role must not replace one that somebody else has created.

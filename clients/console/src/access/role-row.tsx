@@ -8,7 +8,7 @@ import { PermissionList } from "./permission-choice.tsx";
 /** Maximum number of members that are listed with their role. The page of members has all. */
 const NAMED = 20;
 
-interface RoleRowProperties {
+interface RoleRowProps {
   readonly role: RoleDefinition;
   /** Members who have the role. */
   readonly members: readonly Member[];
@@ -19,7 +19,7 @@ interface RoleRowProperties {
 }
 
 /** A role; opened, it tells its permissions and who has it. */
-export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProperties): JSX.Element {
+export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProps): JSX.Element {
   const { name, description, permissions, predefined } = role;
   const isWithin = permissions.every((permission) => person.permissions.includes(permission));
   const isChangeable = !predefined && may("member:write");

@@ -56,7 +56,7 @@ function Unconfirmed({ email, onContinue }: { readonly email: string; readonly o
   );
 }
 
-interface SignInFormProperties {
+interface SignInFormProps {
   readonly action: string;
   /** Address of the person, if only they may sign in. */
   readonly email?: string | undefined;
@@ -66,7 +66,7 @@ interface SignInFormProperties {
 }
 
 /** Asks for a password or a passkey, and for a code if the account requires one. */
-export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignInFormProperties): JSX.Element {
+export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignInFormProps): JSX.Element {
   const [needsCode, setNeedsCode] = useState(false);
   const { run, isBusy, problem } = useAction();
   if (needsCode) return <CodeForm onSignedIn={onSignedIn} />;
@@ -103,7 +103,7 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
 }
 
 /** Asks for the second factor. */
-function CodeForm({ onSignedIn }: Pick<SignInFormProperties, "onSignedIn">): JSX.Element {
+function CodeForm({ onSignedIn }: Pick<SignInFormProps, "onSignedIn">): JSX.Element {
   const [hasApp, setHasApp] = useState(true);
   const submit = async ({ code = "" }: Readonly<Record<string, string>>) => {
     await auth(hasApp ? "two-factor/verify-totp" : "two-factor/verify-backup-code", { code: code.trim() });

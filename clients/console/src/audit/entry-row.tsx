@@ -9,14 +9,14 @@ import type { AuditFilters } from "./filters.ts";
 import { exactTime, timeOfDay } from "./times.ts";
 import { valueText } from "./value-text.ts";
 
-interface EntryRowProperties {
+interface EntryRowProps {
   readonly entry: AuditEntry;
   /** Shows only entries that have something in common with this one. */
   readonly onFilter: (filters: Partial<AuditFilters>) => void;
 }
 
 /** An entry as a sentence, which opens to show what has changed. */
-export const EntryRow = memo(({ entry, onFilter }: EntryRowProperties): JSX.Element => {
+export const EntryRow = memo(({ entry, onFilter }: EntryRowProps): JSX.Element => {
   const { who, action, resource } = describeEntry(entry);
   return (
     <details class="entry">

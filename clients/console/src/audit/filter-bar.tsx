@@ -4,13 +4,13 @@ import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";
 
-interface FilterBarProperties {
+interface FilterBarProps {
   readonly filters: AuditFilters;
   readonly onChange: (filters: Partial<AuditFilters>) => void;
 }
 
 /** The search field and the filters. */
-export function FilterBar({ filters, onChange }: FilterBarProperties): JSX.Element {
+export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
   const { search, actor, kind, subject, from, to } = filters;
   const members = useMembers().value ?? [];
   const people = members.map(({ userId, email }) => [`user:${userId}`, email ?? userId] as const);

@@ -40,14 +40,14 @@ export function AutomationPage(): JSX.Element {
   );
 }
 
-interface DetailsProperties {
+interface DetailsProps {
   readonly automation: Automation;
   /** Number of times that the automation was loaded. */
   readonly changes: number;
   readonly onChanged: () => void;
 }
 
-function Details({ automation, changes, onChanged }: DetailsProperties): JSX.Element {
+function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element {
   const { id: automationId, name, triggers, state, problem: reason, createdBy, webhookUrl } = automation;
   const isPaused = state === "paused";
   return (

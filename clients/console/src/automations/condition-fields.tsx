@@ -5,13 +5,13 @@ import { automationsText as text } from "../texts/automations.ts";
 import { FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 
-interface ConditionFieldsProperties {
+interface ConditionFieldsProps {
   readonly trigger: WebhookTrigger;
   readonly onChange: (trigger: WebhookTrigger) => void;
 }
 
 /** Conditions that the calls of a service have to meet. */
-export function ConditionFields({ trigger, onChange }: ConditionFieldsProperties): JSX.Element {
+export function ConditionFields({ trigger, onChange }: ConditionFieldsProps): JSX.Element {
   const { conditions = [], ...others } = trigger;
   const set = (next: readonly WebhookCondition[]) => onChange(next.length === 0 ? others : { ...others, conditions: [...next] });
   return (
@@ -34,13 +34,13 @@ export function ConditionFields({ trigger, onChange }: ConditionFieldsProperties
   );
 }
 
-interface ConditionRowProperties {
+interface ConditionRowProps {
   readonly condition: WebhookCondition;
   readonly onChange: (condition: WebhookCondition) => void;
   readonly onRemove: () => void;
 }
 
-function ConditionRow({ condition, onChange, onRemove }: ConditionRowProperties): JSX.Element {
+function ConditionRow({ condition, onChange, onRemove }: ConditionRowProps): JSX.Element {
   const [typed, setTyped] = useState("");
   const change = (value: string) => {
     setTyped(value);

@@ -16,7 +16,7 @@ import { isOpen } from "./use-run-changes.ts";
 /** Number of runs that are shown at first, and added on request. */
 const SHOWN = 20;
 
-interface RunHistoryProperties {
+interface RunHistoryProps {
   readonly automationId: string;
   readonly isWorkflow: boolean;
   /** Changes when there may be something new. */
@@ -24,7 +24,7 @@ interface RunHistoryProperties {
 }
 
 /** The runs of an automation, newest first. */
-export function RunHistory({ automationId, isWorkflow, changes }: RunHistoryProperties): JSX.Element {
+export function RunHistory({ automationId, isWorkflow, changes }: RunHistoryProps): JSX.Element {
   const [count, setCount] = useState(SHOWN);
   const [attempts, setAttempts] = useState(0);
   const retry = () => setAttempts(attempts + 1);

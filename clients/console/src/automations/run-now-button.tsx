@@ -7,14 +7,14 @@ import { announce } from "../page/announce.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 
-interface RunNowButtonProperties {
+interface RunNowButtonProps {
   readonly automation: Automation;
   readonly isSmall?: boolean;
   readonly onStarted: () => void;
 }
 
 /** Starts a run by hand. Only the creator of an automation can, because it acts for them. */
-export function RunNowButton({ automation, isSmall = false, onStarted }: RunNowButtonProperties): JSX.Element | null {
+export function RunNowButton({ automation, isSmall = false, onStarted }: RunNowButtonProps): JSX.Element | null {
   const { run, isBusy, problem } = useAction();
   const { id: automationId, name, createdBy } = automation;
   if (!may("automation:write") || createdBy !== identity.value?.userId) return null;

@@ -11,13 +11,13 @@ type Way = (typeof text.everyChoices)[number][0];
 const WORKDAYS = WEEKDAYS.slice(0, 5);
 const ZONES = [OWN_ZONE, ...Intl.supportedValuesOf("timeZone").filter((zone) => zone !== OWN_ZONE && zone !== "UTC"), "UTC"];
 
-interface ScheduleFieldsProperties {
+interface ScheduleFieldsProps {
   readonly trigger: ScheduleTrigger;
   readonly onChange: (trigger: ScheduleTrigger) => void;
 }
 
 /** The times of a schedule, by days and hours or as a cron pattern. */
-export function ScheduleFields({ trigger, onChange }: ScheduleFieldsProperties): JSX.Element {
+export function ScheduleFields({ trigger, onChange }: ScheduleFieldsProps): JSX.Element {
   const { cron, timeZone } = trigger;
   const schedule = readCron(cron);
   const [isPattern, setPattern] = useState(schedule === null);

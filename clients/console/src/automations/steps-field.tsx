@@ -7,7 +7,7 @@ import { freeName, type Start, type StepDraft } from "./draft.ts";
 import { moveStep, removeStep, renameStep } from "./step-changes.ts";
 import { TemplateField } from "./template-field.tsx";
 
-interface StepsFieldProperties {
+interface StepsFieldProps {
   readonly steps: readonly StepDraft[];
   readonly agents: readonly Agent[];
   readonly placeholders: readonly string[];
@@ -15,7 +15,7 @@ interface StepsFieldProperties {
 }
 
 /** The steps of a workflow. */
-export function StepsField({ steps, agents, placeholders, onChange }: StepsFieldProperties): JSX.Element {
+export function StepsField({ steps, agents, placeholders, onChange }: StepsFieldProps): JSX.Element {
   const add = (type: StepDraft["type"]) => {
     const name = freeName(steps, type === "agent" ? "work" : "decide");
     const step = {
@@ -63,7 +63,7 @@ export function StepsField({ steps, agents, placeholders, onChange }: StepsField
   );
 }
 
-interface StepFieldsProperties {
+interface StepFieldsProps {
   readonly step: StepDraft;
   /** Steps above this one. */
   readonly earlier: readonly StepDraft[];
@@ -76,7 +76,7 @@ interface StepFieldsProperties {
   readonly onRemove: () => void;
 }
 
-function StepFields(properties: StepFieldsProperties): JSX.Element {
+function StepFields(properties: StepFieldsProps): JSX.Element {
   const { step, earlier, isLast, agents, placeholders, onChange, onRename, onMove, onRemove } = properties;
   const { type, name, continues } = step;
   const results = earlier.map((other) => `steps.${other.name}.result`);
@@ -158,7 +158,7 @@ function StartChoice({ start, onChange }: { start: Start; onChange: (start: Star
   );
 }
 
-interface AgentChoiceProperties {
+interface AgentChoiceProps {
   readonly label?: string;
   readonly agents: readonly Agent[];
   /** Empty for the default agent. */
@@ -166,7 +166,7 @@ interface AgentChoiceProperties {
   readonly onChange: (agentType: string) => void;
 }
 
-export function AgentChoice({ label = text.agent, agents, value, onChange }: AgentChoiceProperties): JSX.Element {
+export function AgentChoice({ label = text.agent, agents, value, onChange }: AgentChoiceProps): JSX.Element {
   const choices = agents.map(({ agentType, title }) => [agentType, title] as const);
   return <Choice label={label} value={value} choices={[["", text.defaultAgent], ...choices]} onChange={onChange} />;
 }

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useId, useRef } from "preact/hooks";
 import { automationsText as text } from "../texts/automations.ts";
 
-interface TemplateFieldProperties {
+interface TemplateFieldProps {
   readonly label: string;
   readonly value: string;
   readonly placeholders: readonly string[];
@@ -12,14 +12,7 @@ interface TemplateFieldProperties {
 }
 
 /** A long text with placeholders, which buttons insert at the cursor. */
-export function TemplateField({
-  label,
-  value,
-  placeholders,
-  rows = 5,
-  isOptional = false,
-  onChange,
-}: TemplateFieldProperties): JSX.Element {
+export function TemplateField({ label, value, placeholders, rows = 5, isOptional = false, onChange }: TemplateFieldProps): JSX.Element {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const insert = (placeholder: string) => {

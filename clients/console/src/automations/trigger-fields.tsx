@@ -20,7 +20,7 @@ const NEW: Readonly<Record<AutomationTrigger["type"], AutomationTrigger>> = {
 };
 const HOURS: ActiveHours = { from: "08:00", to: "18:00", timeZone: OWN_ZONE };
 
-interface TriggersFieldProperties {
+interface TriggersFieldProps {
   readonly triggers: readonly AutomationTrigger[];
   readonly onChange: (triggers: readonly AutomationTrigger[]) => void;
   readonly webhookSecret: string;
@@ -30,7 +30,7 @@ interface TriggersFieldProperties {
 }
 
 /** Everything that starts the runs of an automation. */
-export function TriggersField({ triggers, onChange, webhookSecret, onSecret, hasSecret }: TriggersFieldProperties): JSX.Element {
+export function TriggersField({ triggers, onChange, webhookSecret, onSecret, hasSecret }: TriggersFieldProps): JSX.Element {
   const replace = (index: number, trigger: AutomationTrigger) => onChange(triggers.with(index, trigger));
   const possible = KINDS.filter((kind) => kind !== "webhook" || !triggers.some(({ type }) => type === "webhook"));
   return (
@@ -146,7 +146,7 @@ function EventFields({ trigger, onChange }: { trigger: EventTrigger; onChange: (
   );
 }
 
-interface WebhookFieldsProperties {
+interface WebhookFieldsProps {
   readonly trigger: WebhookTrigger;
   readonly onChange: (trigger: WebhookTrigger) => void;
   readonly secret: string;
@@ -154,7 +154,7 @@ interface WebhookFieldsProperties {
   readonly hasSecret: boolean;
 }
 
-function WebhookFields({ trigger, onChange, secret, onSecret, hasSecret }: WebhookFieldsProperties): JSX.Element {
+function WebhookFields({ trigger, onChange, secret, onSecret, hasSecret }: WebhookFieldsProps): JSX.Element {
   const { none: _none, ...signing } = text.schemes;
   const choices = [["none", text.noScheme], ...Object.entries(signing)] as [WebhookTrigger["scheme"], string][];
   return (

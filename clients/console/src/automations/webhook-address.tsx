@@ -5,14 +5,14 @@ import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 
-interface WebhookAddressProperties {
+interface WebhookAddressProps {
   readonly automationId: string;
   readonly url: string;
   readonly onChanged: () => void;
 }
 
 /** The address that a service has to call. */
-export function WebhookAddress({ automationId, url, onChanged }: WebhookAddressProperties): JSX.Element {
+export function WebhookAddress({ automationId, url, onChanged }: WebhookAddressProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const replace = async () => {
     await requested(() => rest.automations.rotateUrl({ automationId }));

@@ -7,7 +7,7 @@ import { type Draft, draftOf } from "./draft.ts";
 import { AgentChoice, StepsField } from "./steps-field.tsx";
 import { TemplateField } from "./template-field.tsx";
 
-interface WorkFieldsProperties {
+interface WorkFieldsProps {
   readonly draft: Draft;
   readonly placeholders: readonly string[];
   readonly agents: readonly Agent[];
@@ -16,7 +16,7 @@ interface WorkFieldsProperties {
 }
 
 /** What agents do in a run, and where. */
-export function WorkFields({ draft, placeholders, agents, projects, onChange }: WorkFieldsProperties): JSX.Element {
+export function WorkFields({ draft, placeholders, agents, projects, onChange }: WorkFieldsProps): JSX.Element {
   const { isWorkflow, prompt, steps, agentType, projectId, session } = draft;
   const choose = (kind: "task" | "workflow") => {
     // The task becomes the first step.

@@ -64,13 +64,13 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
   );
 }
 
-interface OptionProperties {
+interface OptionProps {
   readonly option: SessionOption;
   readonly isDisabled: boolean;
   readonly onChange: (value: string | boolean) => void;
 }
 
-function Option({ option, isDisabled, onChange }: OptionProperties): JSX.Element {
+function Option({ option, isDisabled, onChange }: OptionProps): JSX.Element {
   const { name, description, value, choices = [] } = option;
   const id = useId();
   return (

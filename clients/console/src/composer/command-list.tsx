@@ -8,7 +8,7 @@ export function commandsFor(draft: string, commands: readonly AgentCommand[]): r
   return typed === undefined ? [] : commands.filter(({ name }) => name.toLowerCase().startsWith(typed));
 }
 
-interface CommandListProperties {
+interface CommandListProps {
   readonly id: string;
   readonly commands: readonly AgentCommand[];
   /** Index of the command that Enter takes. */
@@ -17,7 +17,7 @@ interface CommandListProperties {
 }
 
 /** Commands of the agent above the text field. */
-export function CommandList({ id, commands, active, onChoose }: CommandListProperties): JSX.Element {
+export function CommandList({ id, commands, active, onChoose }: CommandListProps): JSX.Element {
   return (
     <div id={id} class="commands" role="listbox" aria-label={text.agentCommands}>
       {commands.map((command, index) => (

@@ -22,7 +22,7 @@ export interface Message {
   readonly moment: Moment;
 }
 
-interface ComposerProperties {
+interface ComposerProps {
   /** Name of the draft; see `draftOf`. */
   readonly draft: string;
   readonly placeholder: string;
@@ -45,7 +45,7 @@ export function Composer({
   onStop,
   children,
   autoFocus = false,
-}: ComposerProperties): JSX.Element {
+}: ComposerProps): JSX.Element {
   const { draft, sending, problem } = messageOf(id);
   const files = filesOf(id);
   const field = useRef<HTMLTextAreaElement>(null);

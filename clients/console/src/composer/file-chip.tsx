@@ -6,7 +6,7 @@ import { Icon } from "../ui/icon.tsx";
 import { Dot } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 
-interface FileChipProperties {
+interface FileChipProps {
   readonly attached: AttachedFile;
   /** Whether the message is on its way. The file cannot be removed then. */
   readonly isSending: boolean;
@@ -14,7 +14,7 @@ interface FileChipProperties {
 }
 
 /** A file that goes with the next message, and the state of its upload. */
-export function FileChip({ attached, isSending, onRemove }: FileChipProperties): JSX.Element {
+export function FileChip({ attached, isSending, onRemove }: FileChipProps): JSX.Element {
   const { name, size, uploaded, preview } = attached;
   const { value, problem } = useLoaded(() => uploaded, [uploaded]);
   return (

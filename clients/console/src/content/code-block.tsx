@@ -5,7 +5,7 @@ import { text } from "../texts/en.ts";
 import { memo } from "../ui/memo.ts";
 import type { CodeNode } from "./highlight.ts";
 
-interface CodeProperties {
+interface CodeProps {
   readonly code: string;
   /** Name of the language or ending of the file; empty if unknown. */
   readonly language: string;
@@ -14,13 +14,13 @@ interface CodeProperties {
 }
 
 /** Length from which code stays without colours, as they take too long. */
-const LONGEST = 100_000;
+const MAX_LENGTH = 100_000;
 
 /** Up to 200 lines. */
 const PIECE = /(?:[^\n]*\n){200}|[\s\S]+$/g;
 
 /** A block of code with a button that copies it. */
-export const CodeBlock = memo(({ code, language, isComplete }: CodeProperties) => (
+export const CodeBlock = memo(({ code, language, isComplete }: CodeProps) => (
   <figure class="code">
     <figcaption>
       <span>{language}</span>
@@ -34,10 +34,10 @@ export const CodeBlock = memo(({ code, language, isComplete }: CodeProperties) =
 ));
 
 /** Code in colours, once the part of the page that knows them is loaded. */
-export function Code({ code, language, isComplete }: CodeProperties): JSX.Element {
+export function Code({ code, language, isComplete }: CodeProps): JSX.Element {
   const [coloured, setColoured] = useState<{ readonly code: string; readonly nodes: readonly CodeNode[] } | null>(null);
   useEffect(() => {
-    if (!isComplete || language === "" || code.length > LONGEST) return;
+    if (!isComplete || language === "" || code.length > MAX_LENGTH) return;
     let isCurrent = true;
     import("./highlight.ts").then(
       ({ highlight }) => {
@@ -75,13 +75,13 @@ function element(node: CodeNode): ComponentChildren {
   return typeof node === "string" ? node : <span class={node.className}>{node.children.map(element)}</span>;
 }
 
-interface CopyButtonProperties {
+interface CopyButtonProps {
   readonly content: string;
   readonly label?: string;
   readonly class?: string;
 }
 
-export function CopyButton({ content, label = text.copy, class: className = "quiet" }: CopyButtonProperties): JSX.Element {
+export function CopyButton({ content, label = text.copy, class: className = "quiet" }: CopyButtonProps): JSX.Element {
   const [isCopied, setCopied] = useState(false);
   const copy = async () => {
     if (!(await writeToClipboard(content))) return showProblem(text.cannotCopy);

@@ -6,7 +6,7 @@ import { memo } from "../ui/memo.ts";
 import { type Diff, type DiffPart, diffOf } from "./diff-parts.ts";
 import { visibleText } from "./visible-text.tsx";
 
-interface FileDiffProperties {
+interface FileDiffProps {
   readonly path: string;
   /** Null if the file is new. */
   readonly oldText: string | null;
@@ -20,15 +20,15 @@ interface FileDiffProperties {
 }
 
 /** Diffs with more lines are closed at first. */
-const LONGEST_OPEN = 60;
+const MAX_OPEN_LINES = 60;
 
 /** The change of a file: its name and the number of changed lines, and the diff below. */
-export const FileDiff = memo(({ path, oldText, newText, note, onQuote, actions }: FileDiffProperties) => {
+export const FileDiff = memo(({ path, oldText, newText, note, onQuote, actions }: FileDiffProps) => {
   const diff = useMemo(() => diffOf(oldText, newText), [oldText, newText]);
   const remark = note ?? (oldText === null ? text.newFile : diff.added + diff.removed === 0 ? text.unchanged : null);
   const shown = diff.parts.reduce((sum, { isHidden, lines }) => sum + (isHidden ? 1 : lines.length), 0);
   const card = (
-    <details class="card diff" open={shown <= LONGEST_OPEN || onQuote !== undefined}>
+    <details class="card diff" open={shown <= MAX_OPEN_LINES || onQuote !== undefined}>
       <summary>
         <Icon name="edit" />
         <h3 class="path">{visibleText(path)}</h3>
@@ -69,7 +69,7 @@ function Counts({ diff: { added, removed } }: { diff: Diff }): JSX.Element {
   );
 }
 
-export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: FileDiffProperties["onQuote"] | undefined }): JSX.Element {
+export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: FileDiffProps["onQuote"] | undefined }): JSX.Element {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls sideways has to take the focus
     <div class={`lines ${onQuote === undefined ? "" : "numbered"}`} tabIndex={0}>
@@ -88,7 +88,7 @@ const SIGNS = { same: " ", added: "+", removed: "−" } as const;
 /** Number of lines that a part shows at first, and that are added with each click. */
 const LINES_AT_ONCE = 200;
 
-function Part({ part, onQuote }: { part: DiffPart; onQuote: FileDiffProperties["onQuote"] | undefined }): JSX.Element {
+function Part({ part, onQuote }: { part: DiffPart; onQuote: FileDiffProps["onQuote"] | undefined }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const [limit, setLimit] = useState(LINES_AT_ONCE);
   if (part.isHidden && !isOpen) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { endOf, MOST_CHARACTERS, MOST_LINES, screenLines } from "./terminal-lines.ts";
+import { endOf, MAX_CHARACTERS, MAX_LINES, screenLines } from "./terminal-lines.ts";
 
 test.each([
   ["plain\ntext\n", ["plain", "text"]],
@@ -14,14 +14,14 @@ test.each([
 });
 
 test("of a long output, only the last lines and characters are read", () => {
-  const lines = Array.from({ length: MOST_LINES }, (_, index) => `line ${index}`);
+  const lines = Array.from({ length: MAX_LINES }, (_, index) => `line ${index}`);
   for (const end of ["", "\n"]) {
     const output = lines.join("\n") + end;
     expect(endOf(output)).toBe(output);
     expect(endOf(`earlier\n${output}`)).toBe(output);
     expect(endOf(`\n${output}`)).toBe(output);
   }
-  const progress = "5 %\r".repeat(MOST_CHARACTERS / 4);
+  const progress = "5 %\r".repeat(MAX_CHARACTERS / 4);
   expect(endOf(progress)).toBe(progress);
   expect(endOf(`x${progress}`)).toBe(progress);
   for (const short of ["", "\n", "a", "\na", "a\n"]) expect(endOf(short)).toBe(short);

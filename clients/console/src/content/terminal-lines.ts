@@ -9,15 +9,15 @@ const MOVEMENT = sequences("\\[[\\d;?]*[A-Za-ln-z]");
 const OTHER = sequences("(?!\\[)[()#]?.");
 
 /** Number of lines and of characters at the end of an output that are shown. The rest is offered as a file. */
-export const MOST_LINES = 2000;
-export const MOST_CHARACTERS = 200_000;
+export const MAX_LINES = 2000;
+export const MAX_CHARACTERS = 200_000;
 
 /** Returns the end of an output that is shown. It takes the same time however long the output is. Pure. */
 export function endOf(output: string): string {
-  const end = output.slice(-MOST_CHARACTERS);
+  const end = output.slice(-MAX_CHARACTERS);
   // The last line end closes the last line.
   let start = end.endsWith("\n") ? end.length - 1 : end.length;
-  for (let line = 0; line < MOST_LINES; line++) {
+  for (let line = 0; line < MAX_LINES; line++) {
     start = start === 0 ? -1 : end.lastIndexOf("\n", start - 1);
     if (start === -1) return end;
   }

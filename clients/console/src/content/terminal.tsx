@@ -11,14 +11,14 @@ import { memo } from "../ui/memo.ts";
 import { endOf, screenLines } from "./terminal-lines.ts";
 import { visibleText } from "./visible-text.tsx";
 
-interface TerminalProperties {
+interface TerminalProps {
   readonly terminal: TerminalView;
   /** Start of its turn. Absent if it is not known. */
   readonly start: TurnStarted | undefined;
 }
 
 /** Output of a command in the colours that it chose. */
-export const Terminal = memo(({ terminal, start }: TerminalProperties) => {
+export const Terminal = memo(({ terminal, start }: TerminalProps) => {
   const { text: output, omitted = 0, hasEnded, exitCode, signal } = terminal;
   const end = endOf(output);
   const lines = useMemo(() => screenLines(end), [end]);

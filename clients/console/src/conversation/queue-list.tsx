@@ -74,7 +74,7 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
   );
 }
 
-interface ActionProperties {
+interface ActionProps {
   readonly icon: "up" | "edit" | "close";
   readonly label: string;
   /** Label for screen readers, which also names the turn. */
@@ -82,7 +82,7 @@ interface ActionProperties {
   readonly onClick: () => void;
 }
 
-function Action({ icon, label, description, onClick }: ActionProperties): JSX.Element {
+function Action({ icon, label, description, onClick }: ActionProps): JSX.Element {
   return (
     <button type="button" class="icon-button" title={label} aria-label={description} onClick={onClick}>
       <Icon name={icon} size={14} />

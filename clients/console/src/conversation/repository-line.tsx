@@ -3,7 +3,7 @@ import type { Session } from "../../../typescript/src/index.ts";
 import { text } from "../texts/en.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
-interface RepositoryLineProperties {
+interface RepositoryLineProps {
   readonly sessionId: string;
   readonly repository: NonNullable<Session["repository"]>;
   /** Whether a turn is running, which may change the branch. */
@@ -11,7 +11,7 @@ interface RepositoryLineProperties {
 }
 
 /** The repository of a session with its branch, or the progress of cloning it. */
-export function RepositoryLine({ sessionId, repository, isWorking }: RepositoryLineProperties): JSX.Element {
+export function RepositoryLine({ sessionId, repository, isWorking }: RepositoryLineProps): JSX.Element {
   const { owner, name, ref, state, progress = 0, message } = repository;
   const place = `${owner}/${name}`;
   const { value } = useLoaded(async () => {

@@ -9,7 +9,7 @@ const NEAR = 48;
 /** Distance from the start at which earlier content is loaded, in pixels. */
 const EARLY = 800;
 
-interface ScrollerProperties {
+interface ScrollerProps {
   readonly label: string;
   /** ID of the heading of a turn to move to; null to stay. */
   readonly shown: string | null;
@@ -21,7 +21,7 @@ interface ScrollerProperties {
 }
 
 /** A log that follows its end while it grows, until the person scrolls up. */
-export function Scroller({ label, shown, onStart, onFollow, children }: ScrollerProperties): JSX.Element {
+export function Scroller({ label, shown, onStart, onFollow, children }: ScrollerProps): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
   const isFollowing = useRef(true);

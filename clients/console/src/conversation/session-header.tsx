@@ -19,7 +19,7 @@ import { Elapsed } from "./turn.tsx";
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadPullRequest = async () => (await import("../projects/pull-request-dialog.tsx")).PullRequestDialog;
 
-interface HeaderProperties {
+interface HeaderProps {
   readonly session: Session;
   readonly view: SessionView | null;
   readonly changes: number;
@@ -28,7 +28,7 @@ interface HeaderProperties {
 }
 
 /** Name and state of a session, its pages, and what can be done with it. */
-export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: HeaderProperties): JSX.Element {
+export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: HeaderProps): JSX.Element {
   const [isRenaming, setRenaming] = useState(false);
   const [isShowingSkills, setShowingSkills] = useState(false);
   const [isProposing, setProposing] = useState(false);

@@ -167,7 +167,7 @@ function Replaced({ opened }: { opened: OpenSession }): JSX.Element {
   );
 }
 
-interface DockProperties {
+interface DockProps {
   readonly opened: OpenSession;
   readonly view: SessionView | null;
   readonly isArchived: boolean;
@@ -175,7 +175,7 @@ interface DockProperties {
 }
 
 /** What stands below the conversation: the running step, open requests, and the text field. */
-function Dock({ opened, view, isArchived, onPlan }: DockProperties): JSX.Element {
+function Dock({ opened, view, isArchived, onPlan }: DockProps): JSX.Element {
   const { id: sessionId } = opened;
   const isWorking = view !== null && view.activeTurn !== null;
   const lastEscape = useRef(Number.NEGATIVE_INFINITY);

@@ -26,7 +26,7 @@ const ICONS: Readonly<Record<string, IconName>> = {
   think: "thought",
 };
 
-interface ToolProperties {
+interface ToolProps {
   readonly tool: ToolItem;
   readonly permission: Permission | undefined;
   /** Start of its turn. Absent if it is not known. */
@@ -34,7 +34,7 @@ interface ToolProperties {
 }
 
 /** A tool call: edits with their diff, commands with their output, failures with their message, and everything else as one line. */
-export const Tool = memo(({ tool, permission, start }: ToolProperties) => {
+export const Tool = memo(({ tool, permission, start }: ToolProps) => {
   const { content = [], terminals } = tool;
   const diffs = content.filter((block): block is DiffBlock => block.type === "diff");
   const hasFailed = tool.status === "failed" || tool.status === "interrupted";
@@ -94,7 +94,7 @@ export function QuietTool({ tool }: { tool: ToolItem }): JSX.Element {
   );
 }
 
-function State({ tool, permission }: Omit<ToolProperties, "start">): JSX.Element {
+function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
   const { status, durationMs, endedAt = 0 } = tool;
   // A tool works only from the permission on.
   const took = typeof permission === "object" ? Math.max(0, endedAt - permission.ts) : durationMs;
@@ -134,12 +134,12 @@ function Output({ content, output }: { content: readonly ToolContent[]; output: 
 }
 
 /** Longest value that is shown, in characters. */
-const LONGEST = 20_000;
+const MAX_LENGTH = 20_000;
 
 function Value({ value }: { value: unknown }): JSX.Element | null {
   if (value === undefined || value === null || value === "") return null;
   const written = typeof value === "string" ? value : JSON.stringify(value, null, 2);
-  const shown = written.length > LONGEST ? `${written.slice(0, LONGEST)}…` : written;
+  const shown = written.length > MAX_LENGTH ? `${written.slice(0, MAX_LENGTH)}…` : written;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <pre class="value" tabIndex={0}>

@@ -25,7 +25,7 @@ import { partsOf, type TurnPart } from "./turn-parts.ts";
 /** Thoughts that take less time are shown without it, in ms. */
 const SHORT_MS = 1000;
 
-interface TurnProperties {
+interface TurnProps {
   readonly turn: TurnView;
   /** Runs a prompt again. Absent if the person may not. */
   readonly onRepeat?: ((start: TurnStarted) => void) | undefined;
@@ -37,7 +37,7 @@ interface TurnProperties {
 const PARTS_AT_ONCE = 200;
 
 /** A turn: the prompt, what the agent did, and how it ended. One without anything to report is a line that opens. */
-export const Turn = memo((properties: TurnProperties) => {
+export const Turn = memo((properties: TurnProps) => {
   const { turn } = properties;
   if (turn.start === undefined || !isQuiet(turn)) return <WholeTurn {...properties} />;
   return (
@@ -48,7 +48,7 @@ export const Turn = memo((properties: TurnProperties) => {
   );
 });
 
-function WholeTurn({ turn, onRepeat, onRewind }: TurnProperties): JSX.Element {
+function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
   const parts = useMemo(() => partsOf(turn.items), [turn.items]);
   const { start, end, earlierText, starting } = turn;
   const [more, setMore] = useState(0);
@@ -192,7 +192,7 @@ function Answered({ question, answer }: { question: QuestionRequested; answer: Q
 }
 
 /** How a turn ended. Failures are explained, and everything else is said in a few words. */
-function End({ turn, onRepeat, onRewind }: TurnProperties): JSX.Element | null {
+function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   const { start, startedAt = start?.ts, end, items } = turn;
   if (end === undefined) return null;
   const took = startedAt === undefined ? null : duration(end.ts - startedAt);

@@ -8,13 +8,13 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
-interface DialogProperties {
+interface DialogProps {
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
 /** Stores a credential, or another value of one. */
-export function CredentialDialog({ credential, onDone, onClose }: DialogProperties & { credential: Credential | undefined }): JSX.Element {
+export function CredentialDialog({ credential, onDone, onClose }: DialogProps & { credential: Credential | undefined }): JSX.Element {
   const submit = async ({ name = "", value = "" }: Readonly<Record<string, string>>) => {
     // A new credential must not replace one that somebody else has stored.
     const condition = credential === undefined ? { name, ifNoneMatch: "*" } : { name: credential.name };
@@ -73,11 +73,7 @@ function ValueField(): JSX.Element {
   );
 }
 
-export function DeleteCredentialDialog({
-  credential: { name },
-  onDone,
-  onClose,
-}: DialogProperties & { credential: Credential }): JSX.Element {
+export function DeleteCredentialDialog({ credential: { name }, onDone, onClose }: DialogProps & { credential: Credential }): JSX.Element {
   const remove = async () => {
     await requested(() => rest.credentials.delete({ name }));
     onDone();

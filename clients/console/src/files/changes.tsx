@@ -101,9 +101,9 @@ function EarlierChanges({ sessionId }: { sessionId: string }): JSX.Element {
   );
 }
 
-type ChangeProperties = Omit<FileChange, "oldPath"> & { readonly sessionId: string; readonly oldPath: string | undefined };
+type ChangeProps = Omit<FileChange, "oldPath"> & { readonly sessionId: string; readonly oldPath: string | undefined };
 
-const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknown }: ChangeProperties) => {
+const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknown }: ChangeProps) => {
   const { value, problem } = useLoaded(
     () =>
       Promise.all([

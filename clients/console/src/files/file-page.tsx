@@ -18,7 +18,7 @@ import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { Problem } from "./changes.tsx";
 
-interface FileProperties {
+interface FileProps {
   readonly sessionId: string;
   readonly path: string;
   /** Newest version that the page knows of, so that the list is loaded again when there is another one. */
@@ -26,7 +26,7 @@ interface FileProperties {
 }
 
 /** A file, its versions, and what changed between them. */
-export function FilePage({ sessionId, path, newest }: FileProperties): JSX.Element {
+export function FilePage({ sessionId, path, newest }: FileProps): JSX.Element {
   const { value: history, problem } = useLoaded(() => client.fileHistory({ sessionId, path }), [sessionId, path, newest]);
   const [chosen, setChosen] = useState<number | null>(null);
   const versions = history?.iterations ?? [];
@@ -118,7 +118,7 @@ function Version({
   );
 }
 
-interface ContentProperties {
+interface ContentProps {
   readonly sessionId: string;
   readonly path: string;
   readonly version: FileIteration;
@@ -126,7 +126,7 @@ interface ContentProperties {
   readonly actions: ComponentChildren;
 }
 
-function Content({ sessionId, path, version, actions }: ContentProperties): JSX.Element {
+function Content({ sessionId, path, version, actions }: ContentProps): JSX.Element {
   const { iteration, size } = version;
   const [view, setView] = useState<"content" | "changes">("content");
   const load = (wanted: number) => (wanted < 1 ? null : loadVersion(sessionId, path, wanted));
@@ -168,14 +168,14 @@ function Content({ sessionId, path, version, actions }: ContentProperties): JSX.
   );
 }
 
-interface NumberedCodeProperties {
+interface NumberedCodeProps {
   readonly code: string;
   readonly path: string;
   readonly onQuote: (line: number, content: string) => void;
 }
 
 /** A file with its line numbers. They are one text, as a long file has too many of them for buttons. */
-function NumberedCode({ code, path, onQuote }: NumberedCodeProperties): JSX.Element {
+function NumberedCode({ code, path, onQuote }: NumberedCodeProps): JSX.Element {
   const lines = useMemo(() => code.replace(/\n$/, "").split("\n"), [code]);
   const numbers = useMemo(() => lines.map((_, index) => index + 1).join("\n"), [lines]);
   const click = ({ currentTarget, offsetY }: MouseEvent & { currentTarget: HTMLElement }) => {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { DurableEvent, PendingRequest, TurnStarted } from "../../../typescript/src/index.ts";
 import { advance, EMPTY_VIEW, prepend, type SessionView } from "../../../typescript/src/view/index.ts";
 import { logOf } from "../../../typescript/src/view/testing/log-of.ts";
-import { KEPT_ITEMS, MOST_ITEMS, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
+import { KEPT_ITEMS, MAX_ITEMS, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
 
 /** A turn with a request that is open, and then with this many finished tool calls. */
 function longTurn(calls: number): DurableEvent[] {
@@ -20,13 +20,13 @@ function longTurn(calls: number): DurableEvent[] {
 const keysOf = ({ turns }: SessionView) => turns.flatMap(({ items }) => items.map(({ key }) => key));
 
 test("a running turn loses its first items when it is very long, but not what is open, and gets them back as they were", () => {
-  const log = longTurn(MOST_ITEMS - 2);
+  const log = longTurn(MAX_ITEMS - 2);
   const whole = advance(EMPTY_VIEW, log);
   expect(withoutFirstItems(whole)).toBe(whole);
   const more = logOf({ type: "steered", content: "Hurry", userId: "dana" }).map((event) => ({ ...event, seq: log.length + 1 }));
   const longer = advance(whole, more);
   const shorter = withoutFirstItems(longer);
-  expect(keysOf(shorter).slice(0, 3)).toEqual(["request open", "tool server", `tool call-${MOST_ITEMS - KEPT_ITEMS - 1}`]);
+  expect(keysOf(shorter).slice(0, 3)).toEqual(["request open", "tool server", `tool call-${MAX_ITEMS - KEPT_ITEMS - 1}`]);
   expect(keysOf(shorter)).toHaveLength(KEPT_ITEMS + 2);
   expect(shorter.requests).toBe(longer.requests);
   expect(shorter.activeTurn).toBe(shorter.turns[0]);

@@ -14,7 +14,7 @@ export interface EarlierEvents {
 }
 
 /** Number of items of the running turn from which on the first ones are dropped, and number that stay. */
-export const MOST_ITEMS = 1500;
+export const MAX_ITEMS = 1500;
 export const KEPT_ITEMS = 800;
 
 /** Turns with their start, by the turn without it. So they keep their identity, too. */
@@ -39,7 +39,7 @@ export function withEarlier(view: SessionView, { start, requests }: EarlierEvent
  */
 export function withoutFirstItems(view: SessionView): SessionView {
   const { activeTurn } = view;
-  if (activeTurn === null || activeTurn.items.length <= MOST_ITEMS) return view;
+  if (activeTurn === null || activeTurn.items.length <= MAX_ITEMS) return view;
   const end = activeTurn.items.length - KEPT_ITEMS;
   const items = activeTurn.items.filter((item, index) => index >= end || isOpen(item));
   const turn = { ...activeTurn, items };

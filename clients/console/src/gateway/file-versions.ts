@@ -22,9 +22,9 @@ const PICTURES: Readonly<Record<string, string>> = {
 
 /** Versions never change, so each is loaded once. The oldest are dropped. */
 const loaded = new Map<string, { readonly version: Promise<FileVersion>; size: number }>();
-const MOST_LOADED = 200;
+const MAX_LOADED = 200;
 /** Maximum size of all loaded versions together. */
-const MOST_BYTES = 32 * 2 ** 20;
+const MAX_BYTES = 32 * 2 ** 20;
 
 /** Loads a version of a file. @throws GatewayError, for example FILE_TOO_LARGE */
 export function loadVersion(sessionId: string, path: string, iteration: number): Promise<FileVersion> {
@@ -53,7 +53,7 @@ export function versionOf({ path, content, encoding, size }: Pick<FileContent, "
 function dropOldest(): void {
   let bytes = [...loaded.values()].reduce((sum, { size }) => sum + size, 0);
   for (const [key, { size }] of loaded) {
-    if (loaded.size <= MOST_LOADED && bytes <= MOST_BYTES) return;
+    if (loaded.size <= MAX_LOADED && bytes <= MAX_BYTES) return;
     loaded.delete(key);
     bytes -= size;
   }

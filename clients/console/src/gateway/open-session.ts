@@ -17,11 +17,11 @@ const MESSAGES = 2 * TURNS;
 /** Maximum number of events in a request. */
 const PAGE = 1000;
 /** Number of events that are loaded at once. More are loaded if a part of a turn begins before them. */
-const MOST_LOADED = 2 * PAGE;
+const MAX_LOADED = 2 * PAGE;
 /** Number of events up to which a replay, with a message for each, is as fast as reading pages. */
 const FEW = 100;
 /** Number of events from which on the first turns are dropped while the person reads the last ones, and number of events that stay. */
-const MOST_EVENTS = 5000;
+const MAX_EVENTS = 5000;
 const KEPT_EVENTS = 2000;
 /** Events with which a part of a turn begins. Texts and thoughts would be cut by others. */
 const BEGINNINGS: ReadonlySet<string> = new Set(["turn_started", "thinking.start", "tool_call_start"]);
@@ -50,7 +50,7 @@ export class OpenSession {
   #joined: JoinedSession | null = null;
   #isClosed = false;
   #queue: ViewEvent[] = [];
-  #mostEvents = MOST_EVENTS;
+  #mostEvents = MAX_EVENTS;
   /** ID of a turn whose first items were dropped; null if there was none. */
   #shortened: string | null = null;
   /** Whether new events wait until earlier ones are loaded. */
@@ -96,7 +96,7 @@ export class OpenSession {
       const view = prepend(isShortened ? withoutFirstTurn(this.#view.value) : this.#view.value, events);
       if (isShortened) this.#shortened = null;
       // Turns with little to see may all be on the screen. They would be loaded again at once.
-      this.#mostEvents = view.lastSeq - view.firstSeq + MOST_EVENTS;
+      this.#mostEvents = view.lastSeq - view.firstSeq + MAX_EVENTS;
       this.#earlier.value = { start, requests };
       this.#view.value = view;
     } catch (error) {
@@ -196,7 +196,7 @@ export class OpenSession {
   /** Returns a view without what happened long ago. Otherwise a page that stays open needs more and more memory. */
   #bounded(view: SessionView): SessionView {
     const isLong = view.lastSeq - view.firstSeq > this.#mostEvents;
-    if (isLong) this.#mostEvents = MOST_EVENTS;
+    if (isLong) this.#mostEvents = MAX_EVENTS;
     const latest = isLong ? keepLatest(view, KEPT_EVENTS) : view;
     const shorter = withoutFirstItems(latest);
     if (shorter !== latest) {
@@ -217,7 +217,7 @@ export class OpenSession {
       if (page.length === 0) break;
       events = [...page, ...events];
       from -= page.length;
-      if (events.length < MOST_LOADED && page.length === PAGE) continue;
+      if (events.length < MAX_LOADED && page.length === PAGE) continue;
       const part = events.findIndex(({ type }) => BEGINNINGS.has(type));
       if (from > first && (part !== -1 || isEndOfOutput(events))) {
         events = events.slice(Math.max(0, part));

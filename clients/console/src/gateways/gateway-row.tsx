@@ -6,7 +6,7 @@ import { Dot } from "../ui/status.tsx";
 
 const DOTS = { serving: "done", draining: "working", silent: "failed" } as const;
 
-interface GatewayRowProperties {
+interface GatewayRowProps {
   readonly gateway: GatewayStatus;
   /** Time of the latest beat of any gateway in Unix ms, which does not depend on the clock of the browser. */
   readonly latestBeat: number;
@@ -14,7 +14,7 @@ interface GatewayRowProperties {
 }
 
 /** A running gateway with its state and load. */
-export function GatewayRow({ gateway, latestBeat, onDrain }: GatewayRowProperties): JSX.Element {
+export function GatewayRow({ gateway, latestBeat, onDrain }: GatewayRowProps): JSX.Element {
   const { name, address, version, state, startedAt, lastBeatAt, owns, runningTurns } = gateway;
   const isMute = runningTurns === undefined;
   const load = [...(isMute ? [] : [text.turns(runningTurns)]), ...owns.map(text.owns)];

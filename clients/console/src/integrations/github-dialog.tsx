@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { integrationText as text } from "../texts/integrations.ts";
-import { type IntegrationDialogProperties, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
+import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
 
 /** Connects an account of GitHub. */
-export function GithubDialog(properties: IntegrationDialogProperties): JSX.Element {
+export function GithubDialog(properties: IntegrationDialogProps): JSX.Element {
   const { integration } = properties;
   const steps = (
     <p>

@@ -3,7 +3,7 @@ import type { Integration } from "../../../typescript/src/index.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { Menu } from "../ui/menu.tsx";
 
-interface IntegrationRowProperties {
+interface IntegrationRowProps {
   readonly integration: Integration;
   readonly canManage: boolean;
   readonly onConnect: () => void;
@@ -11,7 +11,7 @@ interface IntegrationRowProperties {
 }
 
 /** A service with the state of its connection. */
-export function IntegrationRow({ integration, canManage, onConnect, onDisconnect }: IntegrationRowProperties): JSX.Element {
+export function IntegrationRow({ integration, canManage, onConnect, onDisconnect }: IntegrationRowProps): JSX.Element {
   const { name, connected, account, failure } = integration;
   const title = text.serviceName(name);
   return (

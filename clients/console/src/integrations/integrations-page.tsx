@@ -15,11 +15,11 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { GithubDialog } from "./github-dialog.tsx";
 import { IntegrationRow } from "./integration-row.tsx";
 import { LinearDialog } from "./linear-dialog.tsx";
-import type { IntegrationDialogProperties } from "./service-dialog.tsx";
+import type { IntegrationDialogProps } from "./service-dialog.tsx";
 import { SlackDialog } from "./slack-dialog.tsx";
 
 /** Dialogs that connect a service, by the name of the integration. */
-const DIALOGS: Readonly<Record<string, FunctionComponent<IntegrationDialogProperties>>> = {
+const DIALOGS: Readonly<Record<string, FunctionComponent<IntegrationDialogProps>>> = {
   github: GithubDialog,
   linear: LinearDialog,
   slack: SlackDialog,
@@ -66,7 +66,7 @@ function Integrations(): JSX.Element {
   );
 }
 
-function DisconnectDialog({ integration: { name }, onDone, onClose }: IntegrationDialogProperties): JSX.Element {
+function DisconnectDialog({ integration: { name }, onDone, onClose }: IntegrationDialogProps): JSX.Element {
   const disconnect = async () => {
     await requested(() => rest.integrations.delete({ integration: name }));
     onDone();

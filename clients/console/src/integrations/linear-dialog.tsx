@@ -4,10 +4,10 @@ import { identity } from "../gateway/client.ts";
 import { ROOT } from "../page/root.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { ConversationFields, hookUrl } from "./conversation-fields.tsx";
-import { type IntegrationDialogProperties, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
+import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
 
 /** Connects a workspace of Linear. */
-export function LinearDialog(properties: IntegrationDialogProperties): JSX.Element {
+export function LinearDialog(properties: IntegrationDialogProps): JSX.Element {
   const { integration } = properties;
   const { user, open, webhook, copy, assign, apiKey, signingHint, label, workingState, doneState, stateHint } = text.linear;
   const url = hookUrl(ROOT, integration.name, identity.value?.tenantId ?? "");

@@ -7,14 +7,14 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
 /** Properties of a dialog that connects a service. */
-export interface IntegrationDialogProperties {
+export interface IntegrationDialogProps {
   readonly integration: Integration;
   /** Called after the change. */
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
-interface ServiceDialogProperties extends IntegrationDialogProperties {
+interface ServiceDialogProps extends IntegrationDialogProps {
   /** What to do at the service. */
   readonly steps: ComponentChildren;
   /** Fields with the names of the request. Empty ones are left out. */
@@ -22,7 +22,7 @@ interface ServiceDialogProperties extends IntegrationDialogProperties {
 }
 
 /** Connects a service, or changes its connection. */
-export function ServiceDialog({ integration, steps, children, onDone, onClose }: ServiceDialogProperties): JSX.Element {
+export function ServiceDialog({ integration, steps, children, onDone, onClose }: ServiceDialogProps): JSX.Element {
   const { name, connected } = integration;
   const submit = async (values: Readonly<Record<string, string>>) => {
     const given = Object.entries(values).map(([field, value]) => [field, value.trim()] as const);
@@ -40,7 +40,7 @@ export function ServiceDialog({ integration, steps, children, onDone, onClose }:
   );
 }
 
-interface SecretFieldProperties {
+interface SecretFieldProps {
   readonly integration: Integration;
   readonly name: "token" | "appToken" | "signingSecret";
   readonly label: string;
@@ -49,7 +49,7 @@ interface SecretFieldProperties {
 }
 
 /** A field for a secret, which can stay empty if the service is connected. */
-export function SecretField({ integration, hint, required = true, ...field }: SecretFieldProperties): JSX.Element {
+export function SecretField({ integration, hint, required = true, ...field }: SecretFieldProps): JSX.Element {
   const { connected } = integration;
   const hints = [hint, connected ? text.keptHint : undefined].filter((one) => one !== undefined).join(" ");
   return (
@@ -64,7 +64,7 @@ export function SecretField({ integration, hint, required = true, ...field }: Se
   );
 }
 
-interface SettingFieldProperties {
+interface SettingFieldProps {
   readonly integration: Integration;
   readonly name: "url" | "label" | "workingState" | "doneState";
   readonly label: string;
@@ -72,6 +72,6 @@ interface SettingFieldProperties {
 }
 
 /** A field for a setting that can be empty. */
-export function SettingField({ integration, name, ...field }: SettingFieldProperties): JSX.Element {
+export function SettingField({ integration, name, ...field }: SettingFieldProps): JSX.Element {
   return <Field name={name} {...field} required={false} defaultValue={integration[name]} autoComplete="off" />;
 }

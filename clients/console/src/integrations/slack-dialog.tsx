@@ -4,11 +4,11 @@ import { identity } from "../gateway/client.ts";
 import { ROOT } from "../page/root.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { ConversationFields, hookUrl } from "./conversation-fields.tsx";
-import { type IntegrationDialogProperties, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
+import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
 import { SLACK_MANIFEST } from "./slack-manifest.ts";
 
 /** Connects a workspace of Slack. */
-export function SlackDialog(properties: IntegrationDialogProperties): JSX.Element {
+export function SlackDialog(properties: IntegrationDialogProps): JSX.Element {
   const { integration } = properties;
   const { create, open, copy, appToken, install, invite, appTokenField, botToken, signingHint } = text.slack;
   const url = hookUrl(ROOT, integration.name, identity.value?.tenantId ?? "");

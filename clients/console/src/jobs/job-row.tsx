@@ -6,7 +6,7 @@ import { jobsText as text } from "../texts/jobs.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";
 
-interface JobRowProperties {
+interface JobRowProps {
   readonly job: Job;
   /** Name of the member on whose behalf the job runs; null if it is the person, or nobody. */
   readonly owner: string | null;
@@ -18,7 +18,7 @@ interface JobRowProperties {
 const DOTS = { running: "working", failed: "needs-you", dead: "failed" } as const satisfies Partial<Record<JobState, string>>;
 
 /** A job with its progress or failure, and what can be done about it. */
-export function JobRow({ job, owner, onRun, onCancel }: JobRowProperties): JSX.Element {
+export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Element {
   const { type, state, progress, message, error } = job;
   const name = text.nameOf(type);
   const canRun = state !== "running" && state !== "done";

@@ -11,7 +11,7 @@ import { Dot } from "../ui/status.tsx";
 
 const DOTS = { queued: "idle", running: "working", done: "done", failed: "failed", cancelled: "idle" } as const;
 
-interface TransferRowProperties {
+interface TransferRowProps {
   readonly transfer: Export | Import;
   readonly name: string;
   readonly facts?: readonly string[];
@@ -22,7 +22,7 @@ interface TransferRowProperties {
 }
 
 /** An export or import with its progress, and then with its report. */
-export function TransferRow({ transfer, name, facts = [], action, onChanged, children }: TransferRowProperties): JSX.Element {
+export function TransferRow({ transfer, name, facts = [], action, onChanged, children }: TransferRowProps): JSX.Element {
   const { id: jobId, state, progress, message, error, createdAt, report } = transfer;
   const { run, isBusy, problem } = useAction();
   const cancel = {

@@ -7,7 +7,7 @@ const HEIGHT = 48;
 /** Space above and below the line, so that all of its width is within the card. */
 const MARGIN = 3;
 
-interface ChartProperties {
+interface ChartProps {
   readonly name: string;
   readonly course: Course;
   /** The time that the line covers. It is the same for all charts of a page. */
@@ -16,7 +16,7 @@ interface ChartProperties {
 }
 
 /** A number with a line for its recent values. */
-export function Chart({ name, course: { current, points }, period: { from, to }, format }: ChartProperties): JSX.Element {
+export function Chart({ name, course: { current, points }, period: { from, to }, format }: ChartProps): JSX.Element {
   const most = Math.max(1, ...points.map(({ value }) => value));
   const places = points.map(({ at, value }) => {
     const x = ((at - from) / (to - from)) * WIDTH;

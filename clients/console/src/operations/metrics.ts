@@ -25,7 +25,7 @@ export interface Period {
 
 /** Shortest and longest time that the lines cover, in ms. */
 const SHORTEST_MS = 60_000;
-export const LONGEST_MS = 15 * 60_000;
+export const MAX_MS = 15 * 60_000;
 
 const LINE = /^(\w+)(?:\{([^}]*)\})? ([^\s]+)/gm;
 
@@ -49,7 +49,7 @@ export function readMetrics(text: string, at: number): Sample | null {
 export function periodOf(samples: readonly Sample[]): Period {
   const to = samples.at(-1)?.at ?? 0;
   const covered = to - (samples[0]?.at ?? to);
-  return { from: to - Math.min(LONGEST_MS, Math.max(SHORTEST_MS, covered)), to };
+  return { from: to - Math.min(MAX_MS, Math.max(SHORTEST_MS, covered)), to };
 }
 
 /** Returns the course of a value that each sample has. Pure. */

@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 import { type Readiness, UnexpectedAnswerError } from "../../../typescript/src/index.ts";
 import { rest } from "../gateway/rest.ts";
 import { operationsText } from "../texts/operations.ts";
-import { LONGEST_MS, readMetrics, type Sample } from "./metrics.ts";
+import { MAX_MS, readMetrics, type Sample } from "./metrics.ts";
 
 /** Interval between samples in ms. */
 const INTERVAL_MS = 5000;
@@ -36,7 +36,7 @@ async function sample(): Promise<void> {
   await Promise.all([
     readSample().then(
       (latest) => {
-        samples.value = [...samples.value.filter(({ at }) => latest.at - at <= LONGEST_MS), latest];
+        samples.value = [...samples.value.filter(({ at }) => latest.at - at <= MAX_MS), latest];
         metricsProblem.value = null;
       },
       (error: Error) => {

@@ -9,7 +9,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 
-interface ProjectDialogProperties {
+interface ProjectDialogProps {
   /** The project to change; undefined to create one. */
   readonly project: Project | undefined;
   readonly onDone: () => void;
@@ -17,7 +17,7 @@ interface ProjectDialogProperties {
 }
 
 /** Creates a project, or changes it with what its new sessions begin with. */
-export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProperties): JSX.Element {
+export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps): JSX.Element {
   const submit = async ({ name = "", description = "", agent = "", repository = "" }: Readonly<Record<string, string>>) => {
     const reference = referenceIn(repository);
     const about = { name, description };

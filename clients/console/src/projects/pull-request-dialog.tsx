@@ -8,13 +8,13 @@ import { projectsText as text } from "../texts/projects.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
-interface PullRequestDialogProperties {
+interface PullRequestDialogProps {
   readonly session: Session;
   readonly onClose: () => void;
 }
 
 /** Pushes the commits of a session, and creates a pull request for them. */
-export function PullRequestDialog({ session, onClose }: PullRequestDialogProperties): JSX.Element {
+export function PullRequestDialog({ session, onClose }: PullRequestDialogProps): JSX.Element {
   const [created, setCreated] = useState<GithubPullRequest | null>(null);
   const { id: sessionId, name, repository } = session;
   const link = new URL(addressOf({ page: "conversation", sessionId }), location.href).href;

@@ -17,14 +17,14 @@ const BRANCHES = 100;
 /** Time without another key after which the search begins, in ms. */
 const PAUSE_MS = 200;
 
-interface RepositoryDialogProperties {
+interface RepositoryDialogProps {
   /** Called with the text of an issue that the task is about. */
   readonly onIssue: (prompt: string) => void;
   readonly onClose: () => void;
 }
 
 /** Chooses the repository that a new task begins with, and optionally an issue. */
-export function RepositoryDialog({ onIssue, onClose }: RepositoryDialogProperties): JSX.Element {
+export function RepositoryDialog({ onIssue, onClose }: RepositoryDialogProps): JSX.Element {
   const [search, setSearch] = useState("");
   const [picked, setPicked] = useState<GithubRepository | null>(null);
   if (picked !== null) return <Details repository={picked} onIssue={onIssue} onBack={() => setPicked(null)} onClose={onClose} />;
@@ -85,12 +85,12 @@ function Repositories({ search, onChoose }: { search: string; onChoose: (reposit
   );
 }
 
-interface DetailsProperties extends RepositoryDialogProperties {
+interface DetailsProps extends RepositoryDialogProps {
   readonly repository: GithubRepository;
   readonly onBack: () => void;
 }
 
-function Details({ repository, onIssue, onBack, onClose }: DetailsProperties): JSX.Element {
+function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.Element {
   const { owner, name, defaultBranch } = repository;
   const [branch, setBranch] = useState(defaultBranch);
   const branches = useLoaded(() => first(rest.github.branches({ owner, repository: name, limit: BRANCHES }), BRANCHES), [owner, name]);

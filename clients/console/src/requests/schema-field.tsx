@@ -3,14 +3,14 @@ import { useId } from "preact/hooks";
 import { text } from "../texts/en.ts";
 import type { FormField } from "./form-fields.ts";
 
-interface SchemaFieldProperties {
+interface SchemaFieldProps {
   readonly field: FormField;
   readonly value: string;
   readonly onChange: (value: string) => void;
 }
 
 /** A field that a JSON Schema describes. */
-export function SchemaField({ field, value, onChange }: SchemaFieldProperties): JSX.Element {
+export function SchemaField({ field, value, onChange }: SchemaFieldProps): JSX.Element {
   const { label, description, isRequired, control } = field;
   const id = useId();
   const help = description === null ? undefined : `${id}-help`;
@@ -83,7 +83,7 @@ export function SchemaField({ field, value, onChange }: SchemaFieldProperties): 
   );
 }
 
-function Checks({ field, choices, value, onChange }: SchemaFieldProperties & { choices: readonly { title: string }[] }): JSX.Element {
+function Checks({ field, choices, value, onChange }: SchemaFieldProps & { choices: readonly { title: string }[] }): JSX.Element {
   const chosen = new Set(value === "" ? [] : value.split(","));
   const change = (index: string, isChosen: boolean) => {
     if (isChosen) chosen.add(index);

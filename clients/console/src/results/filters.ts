@@ -8,7 +8,7 @@ export type SearchFilters = Readonly<Record<"q" | Facet, string>>;
 
 export const FACETS: readonly Facet[] = ["type", "agentType", "projectId", "userId", "month"];
 /** Maximum length of a query. */
-export const LONGEST_QUERY = 256;
+export const MAX_QUERY_LENGTH = 256;
 const MONTH = /^\d{4}-(0[1-9]|1[0-2])$/;
 
 /** Reads the filters from the query of an address. Pure. */
@@ -28,7 +28,7 @@ export function queryOf(filters: Partial<SearchFilters>): string {
 export function requestOf({ q = "", month = "", ...others }: Partial<SearchFilters>, limit: number): SearchRequest | null {
   if (q.trim() === "") return null;
   const filters = Object.fromEntries(Object.entries(others).filter(([, value]) => value !== ""));
-  const request = { ...filters, q: q.trim().slice(0, LONGEST_QUERY), limit };
+  const request = { ...filters, q: q.trim().slice(0, MAX_QUERY_LENGTH), limit };
   if (month === "") return request;
   const [from, to] = [new Date(`${month}-01`), new Date(`${month}-01`)];
   to.setUTCMonth(to.getUTCMonth() + 1);

@@ -62,7 +62,7 @@ export function EventsField({
   );
 }
 
-interface AgentsFieldProperties {
+interface AgentsFieldProps {
   readonly agents: readonly AgentDraft[];
   /** Name of the event that a new agent listens to and answers with. */
   readonly firstEvent: string | undefined;
@@ -71,7 +71,7 @@ interface AgentsFieldProperties {
 }
 
 /** The agents that take part in a room. */
-export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: AgentsFieldProperties): JSX.Element {
+export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: AgentsFieldProps): JSX.Element {
   const catalogue = useAgents().value ?? [];
   const choices = catalogue.map(({ agentType, title }) => [agentType, title] as const);
   const [agentType] = choices.find(([type]) => !agents.some((agent) => agent.agentType === type)) ?? [];
@@ -121,7 +121,7 @@ export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: A
   );
 }
 
-interface PartsProperties<Part> {
+interface PartsProps<Part> {
   readonly title: string;
   readonly why: string;
   readonly nameOf: (position: number) => string;
@@ -136,7 +136,7 @@ interface PartsProperties<Part> {
 }
 
 /** A list of cards that can be added and removed. */
-function Parts<Part>({ title, why, nameOf, add, added, parts, onChange, children }: PartsProperties<Part>): JSX.Element {
+function Parts<Part>({ title, why, nameOf, add, added, parts, onChange, children }: PartsProps<Part>): JSX.Element {
   return (
     <section>
       <h2>{title}</h2>

@@ -28,7 +28,7 @@ export function RoomEditorPage({ roomId }: { roomId: string | null }): JSX.Eleme
   );
 }
 
-interface FieldsProperties {
+interface FieldsProps {
   readonly draft: Draft;
   readonly onChange: (changes: Partial<Draft>) => void;
 }
@@ -87,7 +87,7 @@ async function save(draft: Draft, room: Room | null, onCreated: (room: Room) => 
   for (const userId of known) if (!draft.members.includes(userId)) await rest.rooms.uninvite({ roomId, userId });
 }
 
-function NameFields({ draft, onChange, isNew }: FieldsProperties & { isNew: boolean }): JSX.Element {
+function NameFields({ draft, onChange, isNew }: FieldsProps & { isNew: boolean }): JSX.Element {
   const suggests = isNew && draft.id === idOf(draft.name);
   return (
     <section>
@@ -116,7 +116,7 @@ function NameFields({ draft, onChange, isNew }: FieldsProperties & { isNew: bool
   );
 }
 
-function AccessFields({ draft, onChange }: FieldsProperties): JSX.Element {
+function AccessFields({ draft, onChange }: FieldsProps): JSX.Element {
   return (
     <section>
       <h2>{text.access}</h2>
@@ -139,7 +139,7 @@ function AccessFields({ draft, onChange }: FieldsProperties): JSX.Element {
   );
 }
 
-function Invitations({ draft: { members: invited }, onChange }: FieldsProperties): JSX.Element {
+function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JSX.Element {
   const { value, problem, reload } = useMembers();
   const others = (value ?? []).filter(({ userId }) => userId !== identity.value?.userId);
   const names = new Map([
@@ -164,7 +164,7 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProperties
   );
 }
 
-function JoiningFields({ draft, onChange }: FieldsProperties): JSX.Element {
+function JoiningFields({ draft, onChange }: FieldsProps): JSX.Element {
   return (
     <details>
       <summary>{text.onJoining}</summary>

@@ -7,7 +7,7 @@ import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
-import { FACETS, type Facet, LONGEST_QUERY, queryOf, readFilters, requestOf, type SearchFilters } from "../results/filters.ts";
+import { FACETS, type Facet, MAX_QUERY_LENGTH, queryOf, readFilters, requestOf, type SearchFilters } from "../results/filters.ts";
 import { Hit, ICONS, keyOf, routeOf } from "../results/hit.tsx";
 import { type Search, useSearch } from "../results/use-search.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
@@ -53,7 +53,7 @@ function Searching(): JSX.Element {
         class="input"
         type="search"
         dir="auto"
-        maxLength={LONGEST_QUERY}
+        maxLength={MAX_QUERY_LENGTH}
         aria-label={text.field}
         placeholder={text.field}
         value={filters.q}
@@ -70,13 +70,13 @@ function Searching(): JSX.Element {
   );
 }
 
-interface FacetsProperties {
+interface FacetsProps {
   readonly filters: SearchFilters;
   readonly search: Search;
   readonly onChange: (changed: Partial<SearchFilters>) => void;
 }
 
-function Facets({ filters, search, onChange }: FacetsProperties): JSX.Element {
+function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
   const id = useId();
   const projects = useLoaded(async () => (may("project:read") ? all(rest.projects.list({ limit: PROJECTS })) : []), []);
   const names: Record<Facet, (value: string) => string> = {

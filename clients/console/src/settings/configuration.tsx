@@ -65,7 +65,7 @@ export function Configuration(): JSX.Element {
   );
 }
 
-interface SettingProperties {
+interface SettingProps {
   readonly name: string;
   readonly value: unknown;
   readonly rejection: Rejection | null;
@@ -73,7 +73,7 @@ interface SettingProperties {
   readonly onChange: ((value: unknown) => void) | undefined;
 }
 
-function Setting({ name, value, rejection, onChange }: SettingProperties): JSX.Element {
+function Setting({ name, value, rejection, onChange }: SettingProps): JSX.Element {
   const written = writtenValue(value);
   if (onChange === undefined) {
     return (
@@ -108,12 +108,12 @@ function Setting({ name, value, rejection, onChange }: SettingProperties): JSX.E
   );
 }
 
-interface NewSettingProperties {
+interface NewSettingProps {
   readonly rejection: Rejection | null;
   readonly onAdd: (key: string, value: unknown) => Promise<boolean>;
 }
 
-function NewSetting({ rejection, onAdd }: NewSettingProperties): JSX.Element {
+function NewSetting({ rejection, onAdd }: NewSettingProps): JSX.Element {
   const [key, setKey] = useState("");
   const [value, setValue] = useState("");
   const add = async (event: Event) => {

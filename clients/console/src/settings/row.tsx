@@ -1,14 +1,14 @@
 import type { ComponentChildren, JSX } from "preact";
 import { GatewayError } from "../../../typescript/src/index.ts";
 
-interface SectionProperties {
+interface SectionProps {
   readonly title: string;
   readonly description?: string;
   readonly children: ComponentChildren;
 }
 
 /** A titled card with rows. */
-export function Section({ title, description, children }: SectionProperties): JSX.Element {
+export function Section({ title, description, children }: SectionProps): JSX.Element {
   return (
     <section>
       <h2>{title}</h2>

@@ -6,14 +6,14 @@ export { SignInDialog } from "./sign-in.tsx";
 
 export type DialogName = "palette" | "shortcuts";
 
-export interface DialogsProperties {
+export interface DialogsProps {
   readonly name: DialogName;
   /** Shows another dialog, or none. */
   readonly onChange: (name: DialogName | null) => void;
 }
 
 /** The dialogs that keys open on every page. */
-export function Dialogs({ name, onChange }: DialogsProperties): JSX.Element {
+export function Dialogs({ name, onChange }: DialogsProps): JSX.Element {
   const close = () => onChange(null);
   return name === "palette" ? <Palette onClose={close} onShortcuts={() => onChange("shortcuts")} /> : <ShortcutList onClose={close} />;
 }

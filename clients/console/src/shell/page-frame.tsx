@@ -6,7 +6,7 @@ import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 
-interface PageFrameProperties {
+interface PageFrameProps {
   readonly title: string;
   /** Line below the title. */
   readonly subtitle?: ComponentChildren;
@@ -22,7 +22,7 @@ interface PageFrameProperties {
 const loadStepUp = async () => (await import("./step-up-dialog.tsx")).StepUpDialog;
 
 /** Frame of a page below another one, with buttons beside its title. */
-export function PageFrame({ title, subtitle, back, actions, isFilled = false, children }: PageFrameProperties): JSX.Element {
+export function PageFrame({ title, subtitle, back, actions, isFilled = false, children }: PageFrameProps): JSX.Element {
   return (
     <div class="plain-page">
       <header class="page-header frame-header">

@@ -24,7 +24,7 @@ interface Entry {
 }
 
 /** Maximum number of sessions, of files and of other results in the list. */
-const MOST_OF_A_KIND = 8;
+const MAX_PER_KIND = 8;
 /** Number of folder levels in which files are found. */
 const DEPTH = 8;
 
@@ -106,10 +106,10 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
     [sessionId],
   );
   const { found: sessions, ...state } = useFoundSessions(search);
-  const others = useSearch(requestOf({ q: search }, 3 * MOST_OF_A_KIND));
+  const others = useSearch(requestOf({ q: search }, 3 * MAX_PER_KIND));
   const isEmpty = search.trim() === "";
   const matching = commands(onShortcuts).filter(({ name }) => containsWords(name, search));
-  const opening = sessions.slice(0, MOST_OF_A_KIND).map(
+  const opening = sessions.slice(0, MAX_PER_KIND).map(
     ({ session }): Entry => ({
       key: session.id,
       icon: "terminal",
@@ -120,7 +120,7 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
   if (isEmpty) return { ...state, found: [...opening, ...matching] };
   const paths = (files.value ?? []).flatMap(({ type, path }) => (type === "file" && containsWords(path, search) ? [path] : []));
   const reading = paths
-    .slice(0, MOST_OF_A_KIND)
+    .slice(0, MAX_PER_KIND)
     .map((path): Entry => ({ key: path, icon: "file", name: path, run: () => open({ page: "file", sessionId: sessionId ?? "", path }) }));
   return {
     found: [...matching, ...opening, ...reading, ...resultEntries(others.page?.items ?? [], search)],
@@ -132,7 +132,7 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
 /** Returns the best results, and the way to all of them. Sessions are in the list already, and the journal is for that page. */
 function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
   if (hits.length === 0) return [];
-  const best = hits.filter(({ type }) => type !== "session" && type !== "entry").slice(0, MOST_OF_A_KIND);
+  const best = hits.filter(({ type }) => type !== "session" && type !== "entry").slice(0, MAX_PER_KIND);
   return [
     ...best.map((hit): Entry => ({ key: keyOf(hit), icon: ICONS[hit.type], name: hit, run: () => open(routeOf(hit)) })),
     { key: "all", icon: "search", name: searchText.allResults, run: () => open({ page: "search", query: queryOf({ q: search }) }) },

@@ -32,7 +32,7 @@ export function SignInDialog(): JSX.Element | null {
   );
 }
 
-interface SignInWaysProperties {
+interface SignInWaysProps {
   /** Called when the person chooses an issuer. */
   readonly onIssuer: (issuer: Issuer) => void;
   /** Called when the person has entered a token. */
@@ -40,7 +40,7 @@ interface SignInWaysProperties {
 }
 
 /** Every way in which people sign in who have no account at the gateway itself. */
-function SignInWays({ onIssuer, onToken }: SignInWaysProperties): JSX.Element {
+function SignInWays({ onIssuer, onToken }: SignInWaysProps): JSX.Element {
   if (issuers.length === 0) return <TokenForm onToken={onToken} />;
   return (
     <>
@@ -57,7 +57,7 @@ function SignInWays({ onIssuer, onToken }: SignInWaysProperties): JSX.Element {
   );
 }
 
-function TokenForm({ onToken }: Pick<SignInWaysProperties, "onToken">): JSX.Element {
+function TokenForm({ onToken }: Pick<SignInWaysProps, "onToken">): JSX.Element {
   const [token, setToken] = useState("");
   const submit = (event: Event) => {
     event.preventDefault();

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { formOf } from "./skill-form.ts";
 
-interface FolderButtonProperties {
+interface FolderButtonProps {
   readonly label: string;
   /** Whether the person chooses a ZIP archive. Otherwise they choose a folder. */
   readonly isArchive?: boolean;
@@ -12,7 +12,7 @@ interface FolderButtonProperties {
 }
 
 /** A button that lets the person choose the folder of a skill, or an archive of it. */
-export function FolderButton({ label, isArchive = false, class: className = "", onChosen }: FolderButtonProperties): JSX.Element {
+export function FolderButton({ label, isArchive = false, class: className = "", onChosen }: FolderButtonProps): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
     const { files } = currentTarget;

@@ -13,7 +13,7 @@ import { useLoaded } from "../ui/use-loaded.ts";
 import { FolderButton } from "./folder-button.tsx";
 import { SkillToggle } from "./skill-toggle.tsx";
 
-interface SkillRowProperties {
+interface SkillRowProps {
   readonly skill: Skill;
   readonly scope: SkillScope;
   readonly onChanged: () => void;
@@ -22,7 +22,7 @@ interface SkillRowProperties {
 }
 
 /** A skill; opened, it shows its instructions and files. */
-export function SkillRow({ skill, scope, onChanged, onReplace, onDelete }: SkillRowProperties): JSX.Element {
+export function SkillRow({ skill, scope, onChanged, onReplace, onDelete }: SkillRowProps): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
     <div class="setting">

@@ -7,7 +7,7 @@ import { rest } from "../gateway/rest.ts";
 import { skillsText as text } from "../texts/skills.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 
-interface SkillToggleProperties {
+interface SkillToggleProps {
   readonly skill: Skill;
   /** Session or project for which the skill is switched; the tenant if there is none. */
   readonly scope: SkillScope;
@@ -15,7 +15,7 @@ interface SkillToggleProperties {
 }
 
 /** Switches a skill on and off for a scope. A setting of its own can be undone, so that the wider one applies again. */
-export function SkillToggle({ skill, scope, onChanged }: SkillToggleProperties): JSX.Element {
+export function SkillToggle({ skill, scope, onChanged }: SkillToggleProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const own = scope.sessionId !== undefined ? "session" : scope.projectId !== undefined ? "project" : "tenant";
   const isOwn = own !== "tenant" && skill.enabledBy === own;

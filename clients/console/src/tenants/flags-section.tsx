@@ -90,14 +90,14 @@ function FlagRow({ flag, onTask }: { flag: Flag; onTask: (task: Task) => void })
   );
 }
 
-interface FlagDialogProperties {
+interface FlagDialogProps {
   /** The flag to change; undefined to add one. */
   readonly flag: Flag | undefined;
   readonly onSave: (flag: Flag) => Promise<void>;
   readonly onClose: () => void;
 }
 
-function FlagDialog({ flag, onSave, onClose }: FlagDialogProperties): JSX.Element {
+function FlagDialog({ flag, onSave, onClose }: FlagDialogProps): JSX.Element {
   const idsIn = (list = "") => list.split(/[\s,;]+/).filter((id) => id !== "");
   const submit = ({ name = flag?.name ?? "", percentage, description = "", onFor, offFor }: Readonly<Record<string, string>>) =>
     onSave({ name, percentage: Number(percentage), description: description.trim(), onFor: idsIn(onFor), offFor: idsIn(offFor) });

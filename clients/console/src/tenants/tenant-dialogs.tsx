@@ -11,20 +11,20 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
-interface TenantDialogProperties {
+interface TenantDialogProps {
   readonly tenant: Tenant;
   /** Called after the change, with the tenant if it is new. */
   readonly onDone: (created?: Tenant) => void;
   readonly onClose: () => void;
 }
 
-interface EditProperties extends Omit<TenantDialogProperties, "tenant"> {
+interface EditProps extends Omit<TenantDialogProps, "tenant"> {
   /** The tenant to change; undefined to add one. */
   readonly tenant: Tenant | undefined;
 }
 
 /** Adds a tenant, or changes one. */
-export function TenantDialog({ tenant, onDone, onClose }: EditProperties): JSX.Element {
+export function TenantDialog({ tenant, onDone, onClose }: EditProps): JSX.Element {
   const submit = async ({ id = "", name = "", note = "" }: Readonly<Record<string, string>>) => {
     const tenantId = tenant?.id ?? id.trim();
     const body = { name: name.trim() || tenantId, note: note.trim() };
@@ -62,7 +62,7 @@ export function TenantDialog({ tenant, onDone, onClose }: EditProperties): JSX.E
 }
 
 /** Asks before a tenant is suspended or archived. */
-export function StopDialog({ action, tenant, onDone, onClose }: TenantDialogProperties & { action: "suspend" | "archive" }): JSX.Element {
+export function StopDialog({ action, tenant, onDone, onClose }: TenantDialogProps & { action: "suspend" | "archive" }): JSX.Element {
   const stop = async () => {
     await requested(() => rest.tenants[action]({ tenantId: tenant.id }));
     onDone();
@@ -77,7 +77,7 @@ export function StopDialog({ action, tenant, onDone, onClose }: TenantDialogProp
 }
 
 /** Asks for the name of a tenant before it is purged. */
-export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProperties): JSX.Element {
+export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProps): JSX.Element {
   const { id: tenantId, name, totals } = tenant;
   const [typed, setTyped] = useState("");
   const purge = async () => {

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { Dialog } from "./dialog.tsx";
 import { Problem, useAction } from "./form.tsx";
 
-interface ConfirmDialogProperties {
+interface ConfirmDialogProps {
   readonly title: string;
   /** Text of the button that confirms. */
   readonly action: string;
@@ -17,7 +17,7 @@ interface ConfirmDialogProperties {
 }
 
 /** Asks before an action that is hard to undo. */
-export function ConfirmDialog(properties: ConfirmDialogProperties): JSX.Element {
+export function ConfirmDialog(properties: ConfirmDialogProps): JSX.Element {
   const { title, action, cancel, isDangerous = false, onConfirm, onClose, children } = properties;
   const { run, isBusy, problem } = useAction();
   return (

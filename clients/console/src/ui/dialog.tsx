@@ -3,7 +3,7 @@ import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { text } from "../texts/en.ts";
 import { Icon } from "./icon.tsx";
 
-interface DialogProperties {
+interface DialogProps {
   readonly title: string;
   /** Called when the person closes the dialog. Without it, the dialog stays until its component is gone. */
   readonly onClose?: () => void;
@@ -14,7 +14,7 @@ interface DialogProperties {
 }
 
 /** A dialog over the page, for as long as it is drawn. */
-export function Dialog({ title, onClose, isForm = false, class: className = "", children }: DialogProperties): JSX.Element {
+export function Dialog({ title, onClose, isForm = false, class: className = "", children }: DialogProps): JSX.Element {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
   // At once, so that no key reaches the page behind it.

@@ -1,14 +1,14 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 
-interface DropAreaProperties {
+interface DropAreaProps {
   readonly isEnabled: boolean;
   readonly onDrop: (data: DataTransfer) => void;
   readonly children: ComponentChildren;
 }
 
 /** An area that takes dropped files. It needs a button that does the same. */
-export function DropArea({ isEnabled, onDrop, children }: DropAreaProperties): JSX.Element {
+export function DropArea({ isEnabled, onDrop, children }: DropAreaProps): JSX.Element {
   const [isOver, setOver] = useState(false);
   const over = (event: DragEvent) => {
     if (!isEnabled || !event.dataTransfer?.types.includes("Files")) return;

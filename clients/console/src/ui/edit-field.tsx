@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
-interface EditFieldProperties {
+interface EditFieldProps {
   readonly label: string;
   readonly text: string;
   readonly maxLength?: number;
@@ -13,7 +13,7 @@ interface EditFieldProperties {
 }
 
 /** A field that takes the place of a text. Enter and leaving it save the change, Escape discards it. */
-export function EditField({ label, text, maxLength, isLong = false, onSave, onClose }: EditFieldProperties): JSX.Element {
+export function EditField({ label, text, maxLength, isLong = false, onSave, onClose }: EditFieldProps): JSX.Element {
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   // Browsers report that a field loses the focus also when it is removed.
   const isClosed = useRef(false);

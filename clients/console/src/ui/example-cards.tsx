@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 
-interface ExampleCardsProperties<Example> {
+interface ExampleCardsProps<Example> {
   readonly label: string;
   readonly examples: readonly Example[];
   readonly onChoose: (example: Example) => void;
@@ -8,7 +8,7 @@ interface ExampleCardsProperties<Example> {
 
 /** Examples to begin with, as large buttons. */
 export function ExampleCards<Example extends { readonly title: string; readonly description: string }>(
-  properties: ExampleCardsProperties<Example>,
+  properties: ExampleCardsProps<Example>,
 ): JSX.Element {
   const { label, examples, onChoose } = properties;
   return (

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { text } from "../texts/en.ts";
 
-interface FailureProperties {
+interface FailureProps {
   readonly message: string;
   /** Tries again what has failed. */
   readonly onRetry: () => void;
 }
 
 /** The reason why something is missing on the page, with another try. */
-export function Failure({ message, onRetry }: FailureProperties): JSX.Element {
+export function Failure({ message, onRetry }: FailureProps): JSX.Element {
   return (
     <p class="banner bad" role="alert">
       {message}

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId } from "preact/hooks";
 
-interface ChoiceProperties<Value extends string> {
+interface ChoiceProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
   readonly choices: readonly (readonly [value: Value, name: string])[];
@@ -9,7 +9,7 @@ interface ChoiceProperties<Value extends string> {
 }
 
 /** A labelled list of choices that reports each change. A value that is none of the choices stays one. */
-export function Choice<Value extends string>({ label, value, choices, onChange }: ChoiceProperties<Value>): JSX.Element {
+export function Choice<Value extends string>({ label, value, choices, onChange }: ChoiceProps<Value>): JSX.Element {
   const all = choices.some(([known]) => known === value) ? choices : [[value, value] as const, ...choices];
   return (
     <label class="field">
@@ -25,7 +25,7 @@ export function Choice<Value extends string>({ label, value, choices, onChange }
   );
 }
 
-interface TextFieldProperties {
+interface TextFieldProps {
   readonly label: string;
   readonly value: string;
   readonly hint?: string;
@@ -35,7 +35,7 @@ interface TextFieldProperties {
 }
 
 /** A labelled text field that reports each change. */
-export function TextField({ label, value, hint, onChange, input }: TextFieldProperties): JSX.Element {
+export function TextField({ label, value, hint, onChange, input }: TextFieldProps): JSX.Element {
   const id = useId();
   return (
     <div class="field">

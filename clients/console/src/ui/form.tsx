@@ -1,7 +1,7 @@
 import type { ComponentChildren, InputHTMLAttributes, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 
-interface FormProperties {
+interface FormProps {
   /** Text of the button. */
   readonly action: string;
   /** Called with the values by the names of the fields, and with all of them if several have one name. A rejection is shown. */
@@ -10,7 +10,7 @@ interface FormProperties {
 }
 
 /** A form with one button. It cannot be sent twice at once. */
-export function Form({ action, onSubmit, children }: FormProperties): JSX.Element {
+export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const submit = (event: SubmitEvent) => {
     event.preventDefault();

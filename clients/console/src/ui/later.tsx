@@ -3,13 +3,13 @@ import { text } from "../texts/en.ts";
 import { Skeleton } from "./status.tsx";
 import { useLoaded } from "./use-loaded.ts";
 
-interface LaterProperties<Properties extends object> {
+interface LaterProps<Properties extends object> {
   readonly load: () => Promise<FunctionComponent<Properties>>;
   readonly properties: Properties;
 }
 
 /** A page that is loaded when it is first needed. */
-export function Later<Properties extends object>({ load, properties }: LaterProperties<Properties>): JSX.Element {
+export function Later<Properties extends object>({ load, properties }: LaterProps<Properties>): JSX.Element {
   // A function would be called by the state that it is stored in.
   const { value, problem } = useLoaded(async () => ({ Page: await load() }), []);
   if (value !== null) return <value.Page {...properties} />;

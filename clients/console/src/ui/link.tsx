@@ -4,7 +4,7 @@ import type { Route } from "../page/routes.ts";
 
 type Attributes = Pick<AnchorHTMLAttributes, "class" | "title" | "aria-label" | "aria-current">;
 
-interface LinkProperties extends Attributes {
+interface LinkProps extends Attributes {
   readonly to: Route;
   /** Called when the link is followed on this page. */
   readonly onOpen?: () => void;
@@ -12,7 +12,7 @@ interface LinkProperties extends Attributes {
 }
 
 /** A link to another page of the console. */
-export function Link({ to, onOpen, children, ...attributes }: LinkProperties): JSX.Element {
+export function Link({ to, onOpen, children, ...attributes }: LinkProps): JSX.Element {
   const click = (event: MouseEvent) => {
     // The browser opens new tabs and windows.
     if (event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;

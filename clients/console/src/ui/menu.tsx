@@ -7,7 +7,7 @@ const MARGIN = 8;
 /** Distance between a menu and its button, in pixels. */
 const GAP = 4;
 
-interface MenuProperties {
+interface MenuProps {
   readonly label: string;
   readonly icon: IconName;
   /** Whether it has fields instead of actions. It then stays open until the person clicks beside it. */
@@ -18,7 +18,7 @@ interface MenuProperties {
 }
 
 /** A button that opens a list of actions below it, or above it at the end of the page. */
-export function Menu({ label, icon, isForm = false, class: className = "", children }: MenuProperties): JSX.Element {
+export function Menu({ label, icon, isForm = false, class: className = "", children }: MenuProps): JSX.Element {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const place = ({ currentTarget, newState }: ToggleEvent & { currentTarget: HTMLElement }) => {

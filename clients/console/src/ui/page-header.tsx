@@ -3,7 +3,7 @@ import { text } from "../texts/en.ts";
 import { Icon } from "./icon.tsx";
 import { Link } from "./link.tsx";
 
-interface PageHeaderProperties {
+interface PageHeaderProps {
   readonly title: string;
   /** Links to the neighbouring pages. */
   readonly tabs?: ComponentChildren;
@@ -12,7 +12,7 @@ interface PageHeaderProperties {
 }
 
 /** Header of a page without a session. */
-export function PageHeader({ title, tabs, children }: PageHeaderProperties): JSX.Element {
+export function PageHeader({ title, tabs, children }: PageHeaderProps): JSX.Element {
   return (
     <header class="page-header">
       <Link to={{ page: "home" }} class="icon-button back" aria-label={text.back}>

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 
-interface SelectFieldProperties {
+interface SelectFieldProps {
   readonly label: string;
   readonly name: string;
   /** Value that is chosen at first. It stays a choice if it is none of the others, so that saving a form does not change it. */
@@ -9,7 +9,7 @@ interface SelectFieldProperties {
 }
 
 /** A labelled list of choices in a form. */
-export function SelectField({ label, name, value: chosen, choices }: SelectFieldProperties): JSX.Element {
+export function SelectField({ label, name, value: chosen, choices }: SelectFieldProps): JSX.Element {
   const isOther = chosen !== "" && !choices.some(([value]) => value === chosen);
   return (
     <label class="field">

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
 
-interface SwitchProperties<Value extends string> {
+interface SwitchProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
   readonly choices: readonly { readonly value: Value; readonly name: string }[];
@@ -9,7 +9,7 @@ interface SwitchProperties<Value extends string> {
 }
 
 /** A row of choices, one of which is taken. */
-export function Switch<Value extends string>({ label, value, choices, onChange }: SwitchProperties<Value>): JSX.Element {
+export function Switch<Value extends string>({ label, value, choices, onChange }: SwitchProps<Value>): JSX.Element {
   const name = useId();
   return (
     <fieldset class="switch">

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 
-interface ToggleProperties {
+interface ToggleProps {
   readonly label: string;
   readonly isOn: boolean;
   readonly isDisabled?: boolean;
@@ -8,7 +8,7 @@ interface ToggleProperties {
 }
 
 /** A switch that is on or off. */
-export function Toggle({ label, isOn, isDisabled = false, onChange }: ToggleProperties): JSX.Element {
+export function Toggle({ label, isOn, isDisabled = false, onChange }: ToggleProps): JSX.Element {
   return (
     <input
       type="checkbox"

@@ -76,13 +76,13 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
   );
 }
 
-interface FileRowProperties {
+interface FileRowProps {
   readonly file: UploadedFile;
   readonly creator: string;
   readonly onTask: (name: "link" | "purge") => void;
 }
 
-function FileRow({ file, creator, onTask }: FileRowProperties): JSX.Element {
+function FileRow({ file, creator, onTask }: FileRowProps): JSX.Element {
   const { id: fileId, name, size, createdBy, createdAt, expiresAt, deletedAt } = file;
   const mayDelete = may("file:write") && (createdBy === identity.value?.userId || may("file:manage"));
   const expiry = expiresAt === undefined ? [] : [deletedAt === undefined ? text.expires(expiresAt) : text.removed(expiresAt)];

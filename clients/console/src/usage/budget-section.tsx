@@ -93,14 +93,14 @@ function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element 
   );
 }
 
-interface LimitsProperties {
+interface LimitsProps {
   readonly name: string;
   readonly who: string;
   readonly limits: SpendingLimits | undefined;
   readonly isReadOnly: boolean;
 }
 
-function Limits({ name, who, limits, isReadOnly }: LimitsProperties): JSX.Element {
+function Limits({ name, who, limits, isReadOnly }: LimitsProps): JSX.Element {
   return (
     <fieldset>
       <legend>{who}</legend>

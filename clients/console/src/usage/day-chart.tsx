@@ -8,14 +8,14 @@ const HEIGHT = 120;
 /** Part of its place that a bar fills. */
 const FILLED = 0.76;
 
-interface DayChartProperties {
+interface DayChartProps {
   readonly days: readonly UsageItem[];
   /** Whether turns are charged. The chart shows tokens if they are not, or cost nothing. */
   readonly isCharged: boolean;
 }
 
 /** A bar for each day, and the same as a table. */
-export function DayChart({ days, isCharged }: DayChartProperties): JSX.Element {
+export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
   const isByCredits = isCharged && days.some(({ credits }) => credits !== "0");
   const amountOf = (item: UsageItem) => (isByCredits ? Number(item.credits) : tokensOf(item));
   const values = days.map(amountOf);
@@ -55,7 +55,7 @@ export function DayChart({ days, isCharged }: DayChartProperties): JSX.Element {
   );
 }
 
-interface UsageTableProperties {
+interface UsageTableProps {
   readonly items: readonly UsageItem[];
   /** Heading of the first column. */
   readonly heading: string;
@@ -66,7 +66,7 @@ interface UsageTableProperties {
   readonly names?: ReadonlyMap<string, string>;
 }
 
-export function UsageTable({ items, heading, nameless, isCharged, names }: UsageTableProperties): JSX.Element {
+export function UsageTable({ items, heading, nameless, isCharged, names }: UsageTableProps): JSX.Element {
   if (items.length === 0) return <p class="soft padded">{text.nothing}</p>;
   const hasUncharged = items.some(({ unchargedCredits }) => unchargedCredits !== undefined);
   return (

@@ -12,7 +12,7 @@ import { useLoaded } from "../ui/use-loaded.ts";
 
 /** Number of deliveries that are shown at first, and maximum number. */
 const SHOWN = 20;
-const MOST_SHOWN = 200;
+const MAX_SHOWN = 200;
 /** Time after which the list is read again, in ms. */
 const REFRESH_MS = 5000;
 
@@ -40,9 +40,9 @@ export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
           <Delivery key={delivery.id} webhookId={webhookId} delivery={delivery} onSent={reload} />
         ))}
       </ul>
-      {value.nextCursor !== null && limit < MOST_SHOWN && (
+      {value.nextCursor !== null && limit < MAX_SHOWN && (
         <p>
-          <button type="button" class="button small" onClick={() => setLimit(MOST_SHOWN)}>
+          <button type="button" class="button small" onClick={() => setLimit(MAX_SHOWN)}>
             {text.more}
           </button>
         </p>
@@ -51,13 +51,13 @@ export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
   );
 }
 
-interface DeliveryProperties {
+interface DeliveryProps {
   readonly webhookId: string;
   readonly delivery: WebhookDelivery;
   readonly onSent: () => void;
 }
 
-function Delivery({ webhookId, delivery, onSent }: DeliveryProperties): JSX.Element {
+function Delivery({ webhookId, delivery, onSent }: DeliveryProps): JSX.Element {
   const { id: deliveryId, type, state, createdAt, attempts } = delivery;
   const { run, isBusy, problem } = useAction();
   const time = clockTime(Date.parse(createdAt));

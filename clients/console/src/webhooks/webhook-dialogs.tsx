@@ -7,14 +7,14 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
-interface WebhookDialogProperties {
+interface WebhookDialogProps {
   readonly webhook: Webhook;
   /** Called after the change, with the webhook if it has a new secret. */
   readonly onDone: (webhook?: WebhookWithSecret) => void;
   readonly onClose: () => void;
 }
 
-interface EditProperties extends Omit<WebhookDialogProperties, "webhook"> {
+interface EditProps extends Omit<WebhookDialogProps, "webhook"> {
   /** The webhook to change; undefined to add one. */
   readonly webhook: Webhook | undefined;
 }
@@ -22,7 +22,7 @@ interface EditProperties extends Omit<WebhookDialogProperties, "webhook"> {
 const KINDS: readonly string[] = text.kindNames.map(([type]) => type);
 
 /** Adds a webhook, or changes one. */
-export function WebhookDialog({ webhook, onDone, onClose }: EditProperties): JSX.Element {
+export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Element {
   const submit = async ({ url = "", description = "", others = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const types = [...data.getAll("type").map(String), ...others.split(/[\s,;]+/).filter((type) => type !== "")];
     if (types.length === 0) throw new Error(text.chooseKind);
@@ -81,7 +81,7 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProperties): JSX
   );
 }
 
-export function RotateSecretDialog({ webhook, onDone, onClose }: WebhookDialogProperties): JSX.Element {
+export function RotateSecretDialog({ webhook, onDone, onClose }: WebhookDialogProps): JSX.Element {
   const rotate = async () => onDone((await requested(() => rest.webhooks.rotateSecret({ webhookId: webhook.id }))).body);
   return (
     <ConfirmDialog title={text.rotateTitle} action={text.rotate} cancel={text.cancel} onConfirm={rotate} onClose={onClose}>
@@ -90,7 +90,7 @@ export function RotateSecretDialog({ webhook, onDone, onClose }: WebhookDialogPr
   );
 }
 
-export function DeleteWebhookDialog({ webhook, onDone, onClose }: WebhookDialogProperties): JSX.Element {
+export function DeleteWebhookDialog({ webhook, onDone, onClose }: WebhookDialogProps): JSX.Element {
   const remove = async () => {
     await requested(() => rest.webhooks.delete({ webhookId: webhook.id }));
     onDone();

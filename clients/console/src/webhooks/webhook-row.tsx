@@ -9,7 +9,7 @@ import { webhooksText as text } from "../texts/webhooks.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Deliveries } from "./deliveries.tsx";
 
-interface WebhookRowProperties {
+interface WebhookRowProps {
   readonly webhook: Webhook;
   readonly onChanged: () => void;
   readonly onEdit: () => void;
@@ -18,7 +18,7 @@ interface WebhookRowProperties {
 }
 
 /** A webhook; opened, it shows what was sent to it. */
-export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: WebhookRowProperties): JSX.Element {
+export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: WebhookRowProps): JSX.Element {
   const { id: webhookId, url, description, enabled } = webhook;
   const [isOpen, setOpen] = useState(false);
   const [tests, setTests] = useState(0);

@@ -4,7 +4,7 @@ export type TokenSource = string | (() => string | Promise<string>);
 /** Time before a token's expiry at which the connection authenticates again, in ms. */
 const LEAD_MS = 30_000;
 /** Maximum delay of a timer, in ms. */
-const LONGEST_TIMER = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Keeps an open connection authenticated: gets a fresh token before the current one expires. */
 export class TokenRenewal {
@@ -29,7 +29,7 @@ export class TokenRenewal {
     const left = expiresAt - Date.now();
     // For a short-lived token or a wrong clock, renew after half of the remaining time.
     const delay = Math.max(left - LEAD_MS, left / 2);
-    if (delay > 0) this.#timer = setTimeout(() => void this.#renew(token), Math.min(delay, LONGEST_TIMER));
+    if (delay > 0) this.#timer = setTimeout(() => void this.#renew(token), Math.min(delay, MAX_TIMER_MS));
   }
 
   stop(): void {

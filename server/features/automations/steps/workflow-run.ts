@@ -57,7 +57,7 @@ const TRY_AGAIN_MS = 30_000;
 /** Number of decimal places of credits. */
 const PLACES = 6;
 /** Maximum length of a question. */
-const LONGEST_QUESTION = 10_000;
+const MAX_QUESTION_LENGTH = 10_000;
 
 /**
  * One attempt to go through the steps of a run. Their state is stored whenever it changes, so the next attempt continues where this one has
@@ -156,7 +156,7 @@ export class WorkflowRun {
   }
 
   #question({ question }: ApprovalStep, stored: readonly StoredStep[]): string {
-    return renderTemplate(question, dataOf(this.#workflow.run, stored)).slice(0, LONGEST_QUESTION);
+    return renderTemplate(question, dataOf(this.#workflow.run, stored)).slice(0, MAX_QUESTION_LENGTH);
   }
 
   #follow(step: StoredStep, stored: readonly StoredStep[]): void {

@@ -18,7 +18,7 @@ export interface ServiceApiOptions {
 }
 
 /** Longest wait that a service can ask for, in ms. */
-const LONGEST_WAIT_MS = 60 * 60_000;
+const MAX_WAIT_MS = 60 * 60_000;
 
 /** Sends JSON to the API of a service, and waits as long as the service asks for if there are too many requests. */
 export class ServiceApi {
@@ -45,7 +45,7 @@ export class ServiceApi {
       const answer = { status: response.status, headers: response.headers, body: parsedJson(await response.text()) };
       const waitMs = waitOf(answer);
       if (waitMs === null) return answer;
-      this.#freeAt = performance.now() + Math.min(waitMs, LONGEST_WAIT_MS);
+      this.#freeAt = performance.now() + Math.min(waitMs, MAX_WAIT_MS);
     }
   }
 }

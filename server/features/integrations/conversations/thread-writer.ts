@@ -34,7 +34,7 @@ interface RenderedPost {
 
 /** Delay before a call is repeated, in ms. Doubles with each failure. */
 const RETRY_MS = 500;
-const LONGEST_RETRY_MS = 60_000;
+const MAX_RETRY_MS = 60_000;
 
 /**
  * Makes a thread show the posts of a session. Sends one message at a time, in their order, and always the newest state: while the service is
@@ -82,7 +82,7 @@ export class ThreadWriter {
         signal.throwIfAborted();
         onCall(error);
         await delay(retryMs, undefined, { signal });
-        retryMs = Math.min(retryMs * 2, LONGEST_RETRY_MS);
+        retryMs = Math.min(retryMs * 2, MAX_RETRY_MS);
       }
     }
   }

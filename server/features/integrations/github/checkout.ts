@@ -11,7 +11,7 @@ export interface HeadState {
 const HASH = /^[0-9a-f]{40}([0-9a-f]{24})?$/;
 const BRANCH = /^ref: refs\/heads\/(.+)$/;
 /** Maximum size of the files that are read, in bytes. */
-const MOST_BYTES = 16 * 1024 * 1024;
+const MAX_BYTES = 16 * 1024 * 1024;
 
 /**
  * Reads what is checked out in a workspace. Reads the files itself, because git would run programs that the configuration of the repository
@@ -37,7 +37,7 @@ async function read(workspace: string, path: string): Promise<string | null> {
   const file = await openInside(workspace, path);
   if (file === null) return null;
   try {
-    if ((await file.stat()).size > MOST_BYTES) return null;
+    if ((await file.stat()).size > MAX_BYTES) return null;
     return (await file.readFile("utf8")).trim();
   } finally {
     await file.close();

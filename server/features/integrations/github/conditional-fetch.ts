@@ -1,6 +1,6 @@
 /** Maximum number of responses that are kept for each token, and the maximum length of their bodies together, in characters. */
-const MOST_RESPONSES = 200;
-const MOST_TEXT = 4 * 1024 * 1024;
+const MAX_RESPONSES = 200;
+const MAX_TEXT = 4 * 1024 * 1024;
 
 interface KeptResponse {
   readonly etag: string;
@@ -40,7 +40,7 @@ export function conditionalFetch(send: typeof fetch): typeof fetch {
     kept.set(request.url, { etag, headers: [...response.headers], body });
     length += body.length;
     for (const oldest of kept.keys()) {
-      if (kept.size <= MOST_RESPONSES && length <= MOST_TEXT) break;
+      if (kept.size <= MAX_RESPONSES && length <= MAX_TEXT) break;
       forget(oldest);
     }
     return new Response(body, response);

@@ -10,7 +10,7 @@ export const GITHUB_API = "https://api.github.com";
 /** Time for an answer of GitHub in ms, and its maximum size in bytes. */
 const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 /** If GitHub asks to wait longer than this, the request fails with the time to wait, in s. */
-const LONGEST_WAIT_S = 5;
+const MAX_WAIT_S = 5;
 
 /** Token of a tenant, and the address of the API that it is for. */
 export interface GithubAccess {
@@ -61,7 +61,7 @@ export class GithubClient {
     const [{ Octokit }, { throttling }] = await Promise.all([import("@octokit/core"), import("@octokit/plugin-throttling")]);
     const Throttled = Octokit.plugin(throttling);
     const mayWait = (retryAfter: number, _options: unknown, _octokit: unknown, retries: number) =>
-      retries === 0 && retryAfter <= LONGEST_WAIT_S;
+      retries === 0 && retryAfter <= MAX_WAIT_S;
     const silent = () => undefined;
     return new Throttled({
       auth: this.#access.token,

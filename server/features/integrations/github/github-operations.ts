@@ -9,7 +9,7 @@ import { branchOf, commentOf, issueOf, pullRequestOf, repositoryOf } from "./git
 /** Number of items that GitHub is asked for at once. */
 const PER_PAGE = 100;
 /** Pages of GitHub that one request reads at most. */
-const MOST_PAGES = 5;
+const MAX_PAGES = 5;
 
 interface PageInput {
   readonly limit: number;
@@ -124,7 +124,7 @@ export class GithubOperations implements rest.GithubOperations<Call> {
     const [first, start] = cursor === undefined ? [1, 0] : decodeCursor<[number, number]>(cursor, ["number", "number"]);
     const items: Item[] = [];
     let position = start;
-    for (let page = Math.max(1, first); page < first + MOST_PAGES; page++) {
+    for (let page = Math.max(1, first); page < first + MAX_PAGES; page++) {
       const found = await this.#ask(call, read({ page, per_page: PER_PAGE }));
       for (; position < found.length; position++) {
         if (items.length === limit) return pageOf(items, [page, position]);
@@ -135,7 +135,7 @@ export class GithubOperations implements rest.GithubOperations<Call> {
       if (found.length < PER_PAGE) return pageOf(items, null);
       position = 0;
     }
-    return pageOf(items, [first + MOST_PAGES, 0]);
+    return pageOf(items, [first + MAX_PAGES, 0]);
   }
 }
 

@@ -27,7 +27,7 @@ const ISOLATED = {
 };
 const GRACE_MS = 1000;
 /** Maximum number of lines that are returned. A server can send any number of them. */
-const MOST_LINES = 200;
+const MAX_LINES = 200;
 
 /** Runs git in the gateway. Returns its exit code and the end of its output. @throws GitError if it is not installed */
 export async function runGit(
@@ -44,7 +44,7 @@ export async function runGit(
     // Progress ends with a carriage return.
     for await (const line of createInterface({ input })) {
       if (!onLine(line)) lines.push(line);
-      if (lines.length > MOST_LINES) lines.shift();
+      if (lines.length > MAX_LINES) lines.shift();
     }
   };
   const [{ exitCode }] = await Promise.all([git.ended, read(git.stderr), read(git.stdout)]);

@@ -2,7 +2,7 @@ import type { PostContext } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 
 /** Maximum length of a comment in characters. A longer answer goes on in further comments. */
-const LONGEST = 20_000;
+const MAX_LENGTH = 20_000;
 
 /** Presents a post as comments in Markdown. Pure. */
 export function commentsOf(post: Post, { author, url }: PostContext): string[] {
@@ -21,7 +21,7 @@ export function commentsOf(post: Post, { author, url }: PostContext): string[] {
       const hint = isTyped ? "Answer with a comment." : `Answer with a comment: ${labels.join(", ")}.`;
       const open = isQuestion && (isTyped || labels.length > 0) ? hint : `Open ${session} to answer.`;
       const ended = outcome === null ? open : `${plain(outcome.text)}${author === null ? "" : ` (${plain(author)})`}`;
-      return [[plain(title), ...(details === "" ? [] : [fenced(details.slice(0, LONGEST))]), ended].join("\n\n")];
+      return [[plain(title), ...(details === "" ? [] : [fenced(details.slice(0, MAX_LENGTH))]), ended].join("\n\n")];
     }
   }
 }
@@ -46,9 +46,9 @@ function withoutMentions(text: string): string {
 function partsOf(text: string): string[] {
   const parts: string[] = [];
   let rest = text;
-  while (rest.length > LONGEST) {
-    const line = rest.lastIndexOf("\n\n", LONGEST);
-    const end = line > LONGEST / 2 ? line : LONGEST;
+  while (rest.length > MAX_LENGTH) {
+    const line = rest.lastIndexOf("\n\n", MAX_LENGTH);
+    const end = line > MAX_LENGTH / 2 ? line : MAX_LENGTH;
     parts.push(rest.slice(0, end));
     rest = rest.slice(end).trimStart();
   }

@@ -27,7 +27,7 @@ const RETRY_MS = 5000;
 /** Time before a request from which it also asks for changes, in ms, because Linear may report them late. */
 const OVERLAP_MS = 60_000;
 /** Maximum time of an interruption after which changes are still handled, in ms. */
-const LONGEST_GAP_MS = 24 * 60 * 60_000;
+const MAX_GAP_MS = 24 * 60 * 60_000;
 
 /** Changes that Linear is asked for: issues, and comments, which do not count as changes of their issue. */
 const QUERIES = {
@@ -77,7 +77,7 @@ export class LinearConnection {
         const query = `query ($id: String!) { issue(id: $id) { ${ISSUE_FIELDS} } }`;
         const { issue } = (await this.#api.ask(query, { id: issueId })) as { issue: LinearIssue };
         const trigger = { userId, label: connection.settings.label };
-        const messages = messagesOf(issue, trigger, await this.#conversations.has(issueId), parts.now() - 2 * LONGEST_GAP_MS);
+        const messages = messagesOf(issue, trigger, await this.#conversations.has(issueId), parts.now() - 2 * MAX_GAP_MS);
         await this.#conversations.receive(messages);
       } catch (error) {
         // Somebody may have deleted the issue.
@@ -121,7 +121,7 @@ export class LinearConnection {
     const now = this.#options.parts.now();
     const { label } = this.#options.connection.settings;
     const last = (await this.#store.askedUntil()) ?? now;
-    const since = { gt: new Date(Math.max(last, now - LONGEST_GAP_MS) - OVERLAP_MS).toISOString() };
+    const since = { gt: new Date(Math.max(last, now - MAX_GAP_MS) - OVERLAP_MS).toISOString() };
     const ours = {
       or: [{ assignee: { isMe: { eq: true } } }, ...(label === undefined ? [] : [{ labels: { some: { name: { eqIgnoreCase: label } } } }])],
     };

@@ -20,7 +20,7 @@ export type RichElement =
     };
 
 /** Maximum length of the JSON of a message's text. Slack rejects messages whose blocks have more than about 13,000 characters. */
-const LONGEST = 9000;
+const MAX_LENGTH = 9000;
 /** Maximum length of a text that is not divided. */
 const PIECE = 2000;
 /** Addresses that a link may lead to. */
@@ -179,7 +179,7 @@ function packed<Element>(elements: readonly Element[]): Element[][] {
     const size = JSON.stringify(element).length;
     if (size > room) {
       parts.push([]);
-      room = LONGEST;
+      room = MAX_LENGTH;
     }
     parts.at(-1)?.push(element);
     room -= size;

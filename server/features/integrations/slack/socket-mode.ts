@@ -18,7 +18,7 @@ export interface SocketModeOptions {
 
 /** Delay before a new connection after a failure, in ms. Doubles with each failure. */
 const RETRY_MS = 500;
-const LONGEST_RETRY_MS = 60_000;
+const MAX_RETRY_MS = 60_000;
 /** Slack pings more often. */
 const SILENCE_MS = 60_000;
 
@@ -41,7 +41,7 @@ export async function receiveBySocket({ signal, ...options }: SocketModeOptions)
       if (signal.aborted) return;
       options.onState(error);
       await delay(retryMs, undefined, { signal }).catch(() => undefined);
-      retryMs = Math.min(retryMs * 2, LONGEST_RETRY_MS);
+      retryMs = Math.min(retryMs * 2, MAX_RETRY_MS);
     }
   }
 }

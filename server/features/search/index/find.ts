@@ -11,9 +11,9 @@ import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
 import { findNearest } from "./vectors.ts";
 
 /** One more than is ranked, which shows that there are more. */
-const MOST = LIMITS.searchMatches + 1;
+const MAX_MATCHES = LIMITS.searchMatches + 1;
 /** Number of results that are found by their meaning. */
-const MOST_SIMILAR = 10;
+const MAX_SIMILAR = 10;
 const NAME_WEIGHT = 2;
 const PHRASE_WEIGHT = 2;
 
@@ -29,7 +29,7 @@ export function find(index: OpenDatabase, { text, filter, offset, limit, meaning
   const nearest = meaning === null ? [] : findNearest(index, meaning);
   const similar = Iterator.from(nearest)
     .filter((id) => matcher.accepts(id))
-    .take(MOST_SIMILAR)
+    .take(MAX_SIMILAR)
     .toArray();
   const rows = index.statement(CANDIDATES).all(JSON.stringify([...new Set([...byWords, ...similar])])) as Candidate[];
   const byId = new Map(rows.map((row) => [row.id, row]));
@@ -42,7 +42,7 @@ export function find(index: OpenDatabase, { text, filter, offset, limit, meaning
   return {
     items: ranked.slice(offset, offset + limit).map(({ id }) => hitOf(index, id, query, byWords.has(id) ? "words" : "meaning")),
     total: ranked.length,
-    truncated: fused.length > ranked.length || lists.some(({ ids }) => ids.length === MOST),
+    truncated: fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
     facets: facetsOf(ranked),
   };
 }
@@ -52,17 +52,17 @@ function matchWords(matcher: Matcher, query: Query): { ids: number[]; weight: nu
   const { conditions, phrase } = query;
   if (conditions.length === 0) return [];
   const [exact, loose] = [allOf(conditions.map(({ exact }) => exact)), allOf(conditions.map(({ loose }) => loose))];
-  const whole = matcher.newest("words", exact, MOST);
-  const begun = loose === exact ? whole : matcher.newest("words", loose, MOST);
-  const inner = begun.length === MOST ? null : matcher.withInnerMatches(query);
-  const adjacent = phrase === null || whole.length === 0 ? [] : matcher.newest("words", phrase, MOST, whole.at(-1));
+  const whole = matcher.newest("words", exact, MAX_MATCHES);
+  const begun = loose === exact ? whole : matcher.newest("words", loose, MAX_MATCHES);
+  const inner = begun.length === MAX_MATCHES ? null : matcher.withInnerMatches(query);
+  const adjacent = phrase === null || whole.length === 0 ? [] : matcher.newest("words", phrase, MAX_MATCHES, whole.at(-1));
   const isWhole = new Set(whole);
   return [
-    { ids: matcher.newest("names", loose, MOST), weight: NAME_WEIGHT },
+    { ids: matcher.newest("names", loose, MAX_MATCHES), weight: NAME_WEIGHT },
     { ids: adjacent.filter((id) => isWhole.has(id)), weight: PHRASE_WEIGHT },
     { ids: whole, weight: 1 },
     { ids: begun, weight: 1 },
-    { ids: inner === null ? begun : matcher.newest("words", inner, MOST), weight: 1 },
+    { ids: inner === null ? begun : matcher.newest("words", inner, MAX_MATCHES), weight: 1 },
   ];
 }
 

@@ -18,11 +18,11 @@ const DURATION_MS = 250;
 /** Sessions need the last space of the disk more than the index does. */
 const RESERVED_BYTES = 128 * 1024 * 1024;
 /** Number of pending sources that a step looks at. */
-const MOST_SESSIONS = 1000;
-const MOST_WANTED = 32;
+const MAX_SESSIONS = 1000;
+const MAX_WANTED = 32;
 const NO_TENANT: StepResult = { sequence: 0, hasMore: false, isSettled: true, isBlocked: false, wanted: [], behind: [] };
 
-const PENDING_SESSIONS = `SELECT source FROM pending WHERE +source GLOB '${SESSIONS}*' ORDER BY position LIMIT ${MOST_SESSIONS}`;
+const PENDING_SESSIONS = `SELECT source FROM pending WHERE +source GLOB '${SESSIONS}*' ORDER BY position LIMIT ${MAX_SESSIONS}`;
 /** Lets new changes pass a session that takes several steps. */
 const DEFER = "UPDATE pending SET position = max(position, 1) WHERE source = ?";
 const KIND = "substr(source, 1, instr(source || '/', '/') - 1)";
@@ -88,12 +88,9 @@ function step(index: OpenDatabase, registry: OpenDatabase, request: StepRequest,
 
   const unavailable = JSON.stringify(request.unavailable);
   const others = (condition: string) =>
-    index
-      .statement(`SELECT source FROM pending WHERE ${OTHERS} AND ${condition} LIMIT ${MOST_WANTED}`)
-      .pluck()
-      .all(unavailable) as string[];
+    index.statement(`SELECT source FROM pending WHERE ${OTHERS} AND ${condition} LIMIT ${MAX_WANTED}`).pluck().all(unavailable) as string[];
   const wanted = hasRoom ? others(`NOT ${IS_UNAVAILABLE}`) : [];
-  hasMore ||= wanted.length > 0 || behind.length > 0 || (hasAdvanced && pending.length === MOST_SESSIONS);
+  hasMore ||= wanted.length > 0 || behind.length > 0 || (hasAdvanced && pending.length === MAX_SESSIONS);
   const isSettled = !hasMore && index.statement("SELECT 1 FROM pending").get() === undefined;
   const isBlocked = !isSettled && (!hasRoom || others(IS_UNAVAILABLE).length > 0);
   return { sequence: journal.sequence, hasMore, isSettled, isBlocked, wanted, behind };

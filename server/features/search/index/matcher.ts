@@ -5,11 +5,11 @@ import { DAY_MS } from "./document-writer.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
 /** Number of words that contain a word of the query and are searched for: the most frequent among the first that are found. */
-const MOST_CONTAINING = 24;
+const MAX_CONTAINING = 24;
 const EXAMINED_WORDS = 1000;
 const CONTAINING = `
   SELECT term FROM (SELECT rowid AS id FROM grams WHERE grams MATCH ? LIMIT ${EXAMINED_WORDS}) JOIN vocabulary USING (id)
-  WHERE instr(term, ?) > 1 ORDER BY uses DESC LIMIT ${MOST_CONTAINING}`;
+  WHERE instr(term, ?) > 1 ORDER BY uses DESC LIMIT ${MAX_CONTAINING}`;
 const LATEST = Number.MAX_SAFE_INTEGER;
 
 /** Finds the documents that match expressions of FTS5 and a filter. */

@@ -16,7 +16,7 @@ export interface Ranking {
 const K = 60;
 /** Entries of the journal are rarely what somebody looks for, unless nothing else matches. */
 const ENTRY_WEIGHT = 0.1;
-const MOST_VALUES = 20;
+const MAX_VALUES = 20;
 
 /** Merges rankings by reciprocal rank. Of the copies of a message in forks, only the one that was indexed first stays. Pure. */
 export function fuse(rankings: readonly Ranking[]): Candidate[] {
@@ -50,7 +50,7 @@ export function facetsOf(candidates: readonly Candidate[]): SearchFacets {
     [...Map.groupBy(candidates, read)]
       .flatMap(([value, { length }]) => (value === null ? [] : [{ value, count: length }]))
       .sort((one, other) => other.count - one.count || (one.value < other.value ? -1 : 1))
-      .slice(0, MOST_VALUES);
+      .slice(0, MAX_VALUES);
   return {
     type: count(({ type }) => type),
     agentType: count(({ agentType }) => agentType),

@@ -6,9 +6,9 @@ import type { QueryRequest } from "./calls.ts";
 import { allOf, Matcher } from "./matcher.ts";
 
 /** Number of matches whose words are counted, and the length of their texts. */
-const MOST_DOCUMENTS = 200;
-const MOST_LENGTH = 300_000;
-const LONGEST_WORD = 40;
+const MAX_DOCUMENTS = 200;
+const MAX_LENGTH = 300_000;
+const MAX_WORD_LENGTH = 40;
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: "word" });
 
@@ -19,8 +19,8 @@ export function suggest(index: OpenDatabase, { text, filter, limit }: QueryReque
   const expression = allOf(parseQuery(text).conditions.map(({ loose }) => loose));
   const counts = new Map<string, { spelling: string; count: number }>();
   let length = 0;
-  for (const id of new Matcher(index, filter).newest("words", expression, MOST_DOCUMENTS)) {
-    if (length > MOST_LENGTH) break;
+  for (const id of new Matcher(index, filter).newest("words", expression, MAX_DOCUMENTS)) {
+    if (length > MAX_LENGTH) break;
     const sql = "SELECT CASE type WHEN 'entry' THEN title ELSE title || ' ' || text END FROM documents WHERE id = ?";
     const found = index.statement(sql).pluck().get(id) as string;
     length += found.length;
@@ -42,12 +42,12 @@ function completionsIn(text: string, begun: Word): Map<string, string> {
   const completions = new Map<string, string>();
   for (const word of wordsOf(text)) {
     if (!begun.isUnspaced) {
-      if (word.folded.startsWith(begun.folded) && word.text.length <= LONGEST_WORD) completions.set(word.folded, word.text);
+      if (word.folded.startsWith(begun.folded) && word.text.length <= MAX_WORD_LENGTH) completions.set(word.folded, word.text);
       continue;
     }
     const start = word.text.indexOf(begun.text);
     if (start < 0) continue;
-    const rest = word.text.slice(start, start + begun.text.length + LONGEST_WORD);
+    const rest = word.text.slice(start, start + begun.text.length + MAX_WORD_LENGTH);
     const end = segmenter.segment(rest).containing(begun.text.length - 1);
     const completed = rest.slice(0, (end?.index ?? 0) + (end?.segment.length ?? 0));
     completions.set(completed, completed);

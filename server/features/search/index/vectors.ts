@@ -7,13 +7,13 @@ const BATCH = 32;
 /** Length of the beginning of a text that the model receives. */
 const EMBEDDED_LENGTH = 2000;
 /** Number of the newest documents that have a vector, because a search scans all of them. */
-const MOST_VECTORS = 200_000;
+const MAX_VECTORS = 200_000;
 /** Number of vectors that are selected by their signs, and then ordered exactly. */
 const CANDIDATES = 200;
 /** Cosine distance beyond which texts count as unrelated. */
 const FARTHEST = 0.65;
 
-const FIRST_KEPT = `(SELECT coalesce(max(id), 0) - ${MOST_VECTORS} FROM documents)`;
+const FIRST_KEPT = `(SELECT coalesce(max(id), 0) - ${MAX_VECTORS} FROM documents)`;
 const WITHOUT_VECTOR = `
   SELECT id, trim(title || ' ' || substr(text, 1, ${EMBEDDED_LENGTH})) AS text FROM documents
   WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting') ORDER BY id LIMIT ${BATCH}`;

@@ -14,7 +14,7 @@ const LENGTH = 200;
 /** Length of the text before the first match. */
 const LEAD = 40;
 /** Number of matches of each word among which the best place is chosen. */
-const MOST_MARKS = 50;
+const MAX_MARKS = 50;
 const CHARACTER = /\P{M}[\p{M}ﾞﾟ]*/gu;
 
 /** Splits a whole text at the matches. Pure. */
@@ -50,7 +50,7 @@ function wordStartAfter(text: string, from: number, to: number): number {
 /** Returns the matches, ordered by their start. */
 function marksOf(text: string, needles: readonly Needle[]): Mark[] {
   const marks: Mark[] = [];
-  const left = new Map(needles.map((needle) => [needle, MOST_MARKS]));
+  const left = new Map(needles.map((needle) => [needle, MAX_MARKS]));
   for (const word of wordsOf(text)) {
     for (const [needle, count] of left) {
       const found = offsetsOf(word, needle, count);

@@ -11,7 +11,7 @@ export interface Terms {
 /** Minimum length of a query word that is looked for inside other words. */
 export const SHORTEST_INNER = 3;
 /** Longer words are found by this many characters. */
-const LONGEST_TERM = 64;
+const MAX_TERM_LENGTH = 64;
 /** Separates terms that must not form a phrase. No query contains it. */
 const GAP = "_";
 
@@ -41,7 +41,7 @@ export function termsOf(text: string): Terms {
 
 /** Returns the term of a folded word. Pure. */
 export function termOf(folded: string): string {
-  return beginningOf(folded, LONGEST_TERM);
+  return beginningOf(folded, MAX_TERM_LENGTH);
 }
 
 /** Returns each character of a word together with the next one, so that words of any length are found without a dictionary. Pure. */

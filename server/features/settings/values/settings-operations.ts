@@ -8,7 +8,7 @@ import { patchDocument, patchOperations, readDocument } from "../entry-documents
 import { locate } from "../scopes.ts";
 
 /** `/api/v1/settings`: settings of the tenant. */
-export class SettingsOperations implements rest.TenantSettingsOperations<Call> {
+export class TenantSettingsOperations implements rest.TenantSettingsOperations<Call> {
   readonly #store: ConfigStore;
 
   constructor(store: ConfigStore) {

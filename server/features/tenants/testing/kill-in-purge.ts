@@ -8,7 +8,7 @@ import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
  */
 
 /** Longest delay between the beginning of a step and the kill, in ms. */
-const LONGEST_MS = 8;
+const MAX_MS = 8;
 
 if (isMainThread) {
   const { transact } = GatewayDatabase.prototype;
@@ -23,7 +23,7 @@ if (isMainThread) {
     const done = (JSON.parse(String(steps)) as string[]).length;
     const random = seededRandom(Number(process.env["KILL_SEED"]) + done);
     // The request that begins the purge gets its answer.
-    if (done > 0 && random(2) === 0) setTimeout(kill, random(LONGEST_MS));
+    if (done > 0 && random(2) === 0) setTimeout(kill, random(MAX_MS));
     return changes;
   };
 }

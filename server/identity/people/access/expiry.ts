@@ -3,7 +3,7 @@ import { SUSPENSION_MS } from "../../../core/util/response-timeout.ts";
 /** Grace period after a standstill of the gateway, in ms: a new token may have arrived but not been read yet. */
 const READING_MS = 2000;
 /** Maximum delay of a timer, in ms. */
-const LONGEST_TIMER = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Timer for a point in time. Supports delays that exceed the maximum of `setTimeout`. */
 export class Expiry {
@@ -27,10 +27,10 @@ export class Expiry {
     this.#time = time;
     if (time === null) return;
     const remaining = Math.max(time - this.#now(), 0);
-    const delay = Math.min(remaining, LONGEST_TIMER);
+    const delay = Math.min(remaining, MAX_TIMER_MS);
     const due = this.#now() + delay;
     this.#timer = setTimeout(() => {
-      if (remaining > LONGEST_TIMER) this.at(time, run);
+      if (remaining > MAX_TIMER_MS) this.at(time, run);
       else if (this.#now() - due > SUSPENSION_MS) this.#timer = setTimeout(run, READING_MS);
       else run();
     }, delay);

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { AttemptLimiter } from "./attempt-limiter.ts";
 
-const MOST = LIMITS.authenticationAttempts;
+const MAX_ATTEMPTS = LIMITS.authenticationAttempts;
 const WRONG = new Error("wrong");
 const UPSTREAM = new Error("upstream");
 
@@ -30,14 +30,14 @@ function limiter() {
 
 test("as many attempts as the limit says may fail, the next one is not heard and told how long to wait", async () => {
   const { clock, heard, attempt } = limiter();
-  for (let count = 0; count < MOST; count++) {
+  for (let count = 0; count < MAX_ATTEMPTS; count++) {
     clock.now += 10;
     expect(await attempt("wrong")).toBe("wrong");
   }
   clock.now += 10;
-  const wait = LIMITS.authenticationWindow - 10 * MOST;
+  const wait = LIMITS.authenticationWindow - 10 * MAX_ATTEMPTS;
   expect(await attempt("right")).toBe(`AUTH_RATE_LIMITED ${wait}`);
-  expect(heard).toHaveLength(MOST);
+  expect(heard).toHaveLength(MAX_ATTEMPTS);
   clock.now += wait - 1;
   expect(await attempt("right")).toBe("AUTH_RATE_LIMITED 1");
   clock.now += 1;
@@ -47,8 +47,9 @@ test("as many attempts as the limit says may fail, the next one is not heard and
 
 test("attempts that succeed, or fail through no fault of the address, do not count", async () => {
   const { attempt } = limiter();
-  for (let count = 0; count < 5 * MOST; count++) expect(await attempt(count % 2 === 0 ? "right" : "upstream")).not.toContain("RATE");
-  for (let count = 0; count < MOST - 1; count++) await attempt("wrong");
+  for (let count = 0; count < 5 * MAX_ATTEMPTS; count++)
+    expect(await attempt(count % 2 === 0 ? "right" : "upstream")).not.toContain("RATE");
+  for (let count = 0; count < MAX_ATTEMPTS - 1; count++) await attempt("wrong");
   expect(await attempt("right")).toBe("right");
   expect(await attempt("wrong")).toBe("wrong");
   expect(await attempt("right")).toContain("AUTH_RATE_LIMITED");
@@ -56,7 +57,7 @@ test("attempts that succeed, or fail through no fault of the address, do not cou
 
 test("other addresses are heard whatever one of them does", async () => {
   const { attempt } = limiter();
-  for (let count = 0; count <= MOST; count++) await attempt("wrong", "a");
+  for (let count = 0; count <= MAX_ATTEMPTS; count++) await attempt("wrong", "a");
   expect(await attempt("right", "a")).toContain("AUTH_RATE_LIMITED");
   expect(await attempt("right", "b")).toBe("right");
 });
@@ -64,14 +65,14 @@ test("other addresses are heard whatever one of them does", async () => {
 test("of 50 guesses at once no more are heard than may fail, and the others are refused", async () => {
   const { heard, attempt } = limiter();
   const answers = await Promise.all(Array.from({ length: 50 }, () => attempt("wrong")));
-  expect(heard).toHaveLength(MOST);
-  expect(answers.filter((answer) => answer === "wrong")).toHaveLength(MOST);
-  expect(answers.filter((answer) => answer.startsWith("AUTH_RATE_LIMITED"))).toHaveLength(50 - MOST);
+  expect(heard).toHaveLength(MAX_ATTEMPTS);
+  expect(answers.filter((answer) => answer === "wrong")).toHaveLength(MAX_ATTEMPTS);
+  expect(answers.filter((answer) => answer.startsWith("AUTH_RATE_LIMITED"))).toHaveLength(50 - MAX_ATTEMPTS);
 });
 
 test("of 50 people who share an address all are let in at once, however few of them may fail", async () => {
   const { attempt } = limiter();
-  for (let count = 0; count < MOST - 1; count++) await attempt("wrong");
+  for (let count = 0; count < MAX_ATTEMPTS - 1; count++) await attempt("wrong");
   const answers = await Promise.all(Array.from({ length: 50 }, () => attempt("right")));
   expect(answers).toEqual(Array.from({ length: 50 }, () => "right"));
 });
@@ -91,9 +92,9 @@ test("whatever comes in whatever order, never more faults are heard within a win
         const answers = await Promise.all(outcomes.map((outcome) => attempt(outcome)));
         for (const outcome of heard.slice(before)) if (outcome === "wrong") faults.push(clock.now);
         const recent = faults.filter((time) => clock.now - time < LIMITS.authenticationWindow);
-        expect(recent.length).toBeLessThanOrEqual(MOST);
+        expect(recent.length).toBeLessThanOrEqual(MAX_ATTEMPTS);
         const refused = answers.filter((answer) => answer.startsWith("AUTH_RATE_LIMITED"));
-        if (refused.length > 0) expect(recent).toHaveLength(MOST);
+        if (refused.length > 0) expect(recent).toHaveLength(MAX_ATTEMPTS);
       }
     }),
     { numRuns: 50 },

@@ -18,7 +18,7 @@ export interface ClaimNames {
 export const CLOCK_TOLERANCE_S = 5;
 
 const TENANT_ID = new RegExp(SCALARS.TenantId.pattern);
-const LONGEST_EMAIL = 320;
+const MAX_EMAIL_LENGTH = 320;
 
 /**
  * Reads the identity from the claims of a verified token. Pure.
@@ -37,7 +37,7 @@ export function readClaims(payload: JWTPayload, names: ClaimNames, tenant: strin
   const email = claim(payload, names.email);
   return {
     userId: sub,
-    email: typeof email === "string" && email.isWellFormed() && email.length <= LONGEST_EMAIL ? email : "",
+    email: typeof email === "string" && email.isWellFormed() && email.length <= MAX_EMAIL_LENGTH ? email : "",
     // Some issuers send all claims as text.
     ...(String(payload["email_verified"]) === "false" ? { hasUnverifiedEmail: true } : {}),
     tenantId,

@@ -17,8 +17,8 @@ T = TypeVar("T")
 CallRetryPolicy: TypeAlias = RetryPolicy | Literal["forced"]
 """Whether to repeat a call whose response was lost. `forced`: the caller accepts that it may take effect twice."""
 
-SHORTEST = 0.025
-LONGEST = 0.5
+MIN_PAUSE = 0.025
+MAX_PAUSE = 0.5
 """Minimum and maximum delay between attempts, in seconds."""
 GROWTH = 1.15
 """Growth factor of the delay. It is small because a new leader is usually elected within a few hundred ms."""
@@ -32,7 +32,7 @@ ATTEMPT_TIMEOUT = 3.0
 
 def pause(failures: int, chance: float) -> float:
     """Returns the delay before the next attempt, in seconds. Pure."""
-    return float(min(LONGEST, SHORTEST * GROWTH ** min(failures, 64)) * (1 - JITTER * chance))
+    return float(min(MAX_PAUSE, MIN_PAUSE * GROWTH ** min(failures, 64)) * (1 - JITTER * chance))
 
 
 @dataclass(frozen=True)

@@ -5,8 +5,8 @@ from collections import deque
 
 from .._generated.concordance.types import Change
 
-MOST_CHANGES = 10_000
-MOST_BYTES = 32 * 1024 * 1024
+MAX_CHANGES = 10_000
+MAX_BYTES = 32 * 1024 * 1024
 """Limits of the buffer. When one is reached, the watch stops reading from the node."""
 
 
@@ -39,7 +39,7 @@ class ChangeBuffer:
         self._items.append((change, size))
         self._bytes += size
         self._changes += 1
-        if self._changes >= MOST_CHANGES or self._bytes >= MOST_BYTES:
+        if self._changes >= MAX_CHANGES or self._bytes >= MAX_BYTES:
             self._room.clear()
         self._more.set()
 
