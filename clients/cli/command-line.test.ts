@@ -89,7 +89,7 @@ test("the example of each command is a valid command line of it", async () => {
 });
 
 test("the tables of the manual list all commands and exit codes", async () => {
-  const page = await readFile(new URL("../../docs/reference/command-line.md", import.meta.url), "utf8");
+  const page = await readFile(new URL("../../docs/guides/command-line.md", import.meta.url), "utf8");
   const commands = new Set(COMMANDS.map(({ name }) => name.replace(/ .*/, "")));
   const rows = [...page.matchAll(/^\| `(.*?)` \| (.*) \|$/gm)].map(([, first = "", second = ""]) => [first, second]);
   expect(rows.slice(0, commands.size).map(([name]) => name)).toEqual([...commands]);

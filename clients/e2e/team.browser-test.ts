@@ -14,7 +14,7 @@ import { startBrowser } from "../testing/browser.ts";
 
 const PASSWORD = "correct horse battery staple";
 
-/** Runs `npm start` as docs/operate/identity.md has it. Returns the address, and the link for the first owner. */
+/** Runs `npm start` as docs/operate/sign-in.md has it. Returns the address, and the link for the first owner. */
 async function npmStart(folder: string): Promise<{ url: string; link: string }> {
   const port = await freePort();
   const url = `http://localhost:${port}`;

@@ -1,4 +1,4 @@
-# Three gateways, PostgreSQL with a synchronous standby, and a proxy, on one machine. docs/operate/cluster-runbook.md explains how to run it.
+# Three gateways, PostgreSQL with a synchronous standby, and a proxy, on one machine. docs/operate/cluster.md explains how to run it.
 name: diminuendo
 
 x-gateway: &gateway

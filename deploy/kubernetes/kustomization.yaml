@@ -1,4 +1,4 @@
-# Gateways on a PostgreSQL that you provide. docs/operate/cluster-runbook.md explains how to run them.
+# Gateways on a PostgreSQL that you provide. docs/operate/cluster.md explains how to run them.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -2,7 +2,7 @@ import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { LocalCluster, type LocalGateway } from "./local-cluster.ts";
 
-/* `npm run cluster`: three gateways on PostgreSQL, to try them and to practise docs/operate/cluster-runbook.md. */
+/* `npm run cluster`: three gateways on PostgreSQL, to try them and to practise docs/operate/cluster.md. */
 
 const USAGE = "Usage: npm run cluster -- [--gateways 3] [--port 8080]";
 const COMMANDS = `Type a command and Enter:

@@ -15,7 +15,7 @@ export const EVERYDAY_COMMANDS: readonly Command[] = [
     name: "start",
     about: "run the gateway",
     example: "diminuendo start --port 9000 --data-dir ~/diminuendo",
-    details: "docs/reference/configuration.md lists all settings, which are environment variables. Options take precedence over them.",
+    details: "docs/reference/variables.md lists all settings, which are environment variables. Options take precedence over them.",
     options: START_OPTIONS,
   },
   { name: "chat", about: "talk to an agent in the terminal", example: "diminuendo chat --agent echo", options: CHAT_OPTIONS },

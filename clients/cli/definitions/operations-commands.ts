@@ -130,7 +130,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     name: "completion",
     about: "print a script that completes commands in a shell",
     example: "source <(diminuendo completion bash)",
-    details: "Load it where the shell starts, for example in ~/.bashrc. docs/reference/command-line.md has the commands for zsh and fish.",
+    details: "Load it where the shell starts, for example in ~/.bashrc. docs/guides/command-line.md has the commands for zsh and fish.",
     arguments: [{ name: "SHELL", choices: ["bash", "zsh", "fish"] }],
     options: HELP_OPTION,
   },

@@ -16,7 +16,7 @@ test("an owner sets a company up as the manual says, and its people sign in by a
   const { issuer } = await CompanyProvider.start(`${gateway.url}/auth/sso/callback/main.acme`, employee);
   const secret = join(gateway.process.dataDir, "secret");
   await writeFile(secret, `${CLIENT.clientSecret}\n`);
-  const manual = await Page.read("docs/operate/identity.md");
+  const manual = await Page.read("docs/operate/sign-in.md");
   const wordsOf = (command: string) =>
     (
       manual

@@ -67,8 +67,8 @@ test("variables without effect are listed", () => {
   expect([otlp, unusedOtelVariables]).toEqual([null, ["OTEL_BSP_SCHEDULE_DELAY", "OTEL_PYTHON_ID_GENERATOR", "OTEL_TRACES_SAMPLER_ARG"]]);
 });
 
-test("docs/operate/telemetry.md lists every standard variable that is read", async () => {
-  const page = await readFile(new URL("../../../docs/operate/telemetry.md", import.meta.url), "utf8");
+test("docs/operate/monitoring.md lists every standard variable that is read", async () => {
+  const page = await readFile(new URL("../../../docs/operate/monitoring.md", import.meta.url), "utf8");
   const written = [...page.matchAll(/`(OTEL_[A-Z_…]+)`/g)].map(
     ([, name = ""]) => new RegExp(`^${name.replace("…", "(?:(?:TRACES|METRICS|LOGS)_)?")}$`),
   );

@@ -5,7 +5,7 @@ import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
-const PAGE = await Page.read("docs/reference/command-line.md");
+const PAGE = await Page.read("docs/guides/command-line.md");
 
 test("the commands for scripts run as written", async () => {
   const { url } = await startTestGateway();

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { readConfig } from "../../core/config/environment.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/reference/configuration.md");
+const PAGE = await Page.read("docs/reference/variables.md");
 const LIMITS = { RATE_LIMIT_READ: "600", RATE_LIMIT_WRITE: "120", RATE_LIMIT_EXPENSIVE: "10" };
 /** A value for each variable that does not take the address of a server. */
 const EXAMPLES: Readonly<Record<string, string>> = {
@@ -33,7 +33,7 @@ function namesRead(): string[] {
     },
   });
   readConfig(env);
-  // docs/operate/telemetry.md lists the other variables of OpenTelemetry.
+  // docs/operate/monitoring.md lists the other variables of OpenTelemetry.
   return [...names].filter((name) => !name.startsWith("OTEL_") || VARIABLES.some((row) => row.name === name));
 }
 

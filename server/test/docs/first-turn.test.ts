@@ -4,7 +4,7 @@ import { modelValidator } from "../../../spec/test/reference-validators.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page } from "./page.ts";
 
-const PAGE = await Page.read("docs/start/getting-started.md");
+const PAGE = await Page.read("docs/start/first-turn.md");
 /** Exit code of curl after `--max-time`. */
 const CURL_TIMED_OUT = 28;
 
