@@ -110,7 +110,7 @@ test("whenever the process is killed, people can join, and passwords and session
 });
 
 test("a backup is restored by the commands of the manual: accounts work again, and no session does", async () => {
-  const manual = await readFile(new URL("../../../docs/operate/sign-in.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../../docs/operate/backup.md", import.meta.url), "utf8");
   const [copy = "", end = ""] = [...manual.matchAll(/^sqlite3 \S+ "(.+)"$/gm)].map(([, sql = ""]) => sql);
   const identity = await IdentityProcess.start();
   const { folder } = identity;

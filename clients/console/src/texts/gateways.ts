@@ -13,7 +13,7 @@ const counted = (count: number, [one, several]: readonly [string, string]) => `$
 export const gatewaysText = {
   why: "The gateways that serve this data. Each session runs on one of them. When a gateway is lost, the others take over its sessions.",
   alone: "This gateway is alone: it keeps its data in its own folder.",
-  more: "To run several, give them a PostgreSQL database in DATABASE_URL, as docs/internals/cluster.md describes. To try it in a checkout:",
+  more: "To run several, give them a PostgreSQL database in DATABASE_URL, as docs/operate/cluster.md describes. To try it in a checkout:",
   moreCommand: "npm run cluster",
   none: "No gateway is running.",
   find: "Find a gateway",

@@ -42,7 +42,7 @@ async function checkIssuer({ authUrl, jwksUrl }: { authUrl: string; jwksUrl: str
     await new IssuerKeys({ issuer: authUrl, jwksUrl, onProblem: () => undefined, clock: () => performance.now() }).check();
     return { check: "sign-in", status: "ok", message: `The keys of the token issuer ${authUrl} can be fetched.` };
   } catch (error) {
-    const remedy = "Correct AUTH_URL or JWKS_URL. docs/operate/identity-providers.md has the values of common providers.";
+    const remedy = "Correct AUTH_URL or JWKS_URL. docs/operate/sign-in.md has the values of common providers.";
     return { check: "sign-in", status: "failed", message: (error as Error).message, remedy };
   }
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type IssuerLayout, TestIssuer } from "../../../test/fixtures/test-issuer.ts";
 import { testVerifier } from "./testing/test-verifier.ts";
 
-/** An identity provider as its documentation describes it, and how `docs/operate/identity-providers.md` sets the gateway up for it. */
+/** An identity provider as its documentation describes it, and how `docs/operate/sign-in.md` sets the gateway up for it. */
 interface Provider extends IssuerLayout {
   env: Record<string, string>;
   /** Claims of a token in addition to `iss`, `iat` and `exp`. */
