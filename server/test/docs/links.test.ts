@@ -15,7 +15,7 @@ const SOURCE = /`((?:server|concordance|clients|conformance|spec|scripts|package
 const CREATED = new Set(["spec/examples/CountFiles/", "scripts/compatibility/released/NAME"]);
 
 const files: string[] = [];
-for await (const path of glob("**/*.{md,test.ts,long-test.ts}", { cwd: ROOT, exclude: (name) => EXCLUDED.test(name) })) files.push(path);
+for await (const path of glob("**/*.{md,test.ts,*-test.ts}", { cwd: ROOT, exclude: (name) => EXCLUDED.test(name) })) files.push(path);
 const texts = files.filter((path) => path.endsWith(".md")).map(async (path) => [path, await readFile(join(ROOT, path), "utf8")] as const);
 const pages = new Map(await Promise.all(texts));
 
@@ -58,7 +58,7 @@ test("every script, test file and source that the manual names exists", async ()
     for (const [, script = ""] of text.matchAll(/npm run ([\w:]+)/g)) if (!scripts.has(script)) missing.push(`${page}: npm run ${script}`);
     const filters = [...text.matchAll(/npx vitest run ([^`\n]+?)(?= {2}|[`\n])/g)].flatMap(([, names = ""]) => names.split(" "));
     for (const filter of filters)
-      if (!files.some((path) => /\.(long-)?test\.ts$/.test(path) && path.includes(filter)))
+      if (!files.some((path) => path.endsWith("test.ts") && path.includes(filter)))
         missing.push(`${page}: npx vitest run ${filter}`);
     for (const [, path = ""] of text.matchAll(SOURCE)) if (!(await exists(path))) missing.push(`${page}: ${path}`);
   }
