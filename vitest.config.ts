@@ -1,47 +1,88 @@
-import { readFileSync } from "node:fs";
-import { glob } from "node:fs/promises";
-import { defaultExclude, defineConfig } from "vitest/config";
-import { IN_SHARED_PROCESS, PATIENT } from "./scripts/test/shared-options.ts";
+import { globSync, readFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { slowestFirst } from "./scripts/test/slowest-first.ts";
 
-const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages}";
-const QUICK = `${FOLDERS}/**/*.test.ts`;
-const LONG = `${FOLDERS}/**/*.long-test.ts`;
-// A package of its own, with tests and tools of its own.
-const exclude = [...defaultExclude, "conformance/documents/**"];
+/* The name of a test file decides its project; docs/internals/contributing.md has the table. */
 
-/**
- * Test files run one after the other in two processes, which load each module once. A file that changes its process (by mocks, fake
- * timers, environment variables, handlers, flags or limits) or measures its memory gets one of its own. So does one that imports JSX,
- * which only Vite can load.
- */
-const NEEDS_OWN_PROCESS =
-  /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|limitFiles\(process\.pid|\.tsx";/;
-const isolated: string[] = [];
-for await (const path of glob(QUICK, { exclude: ["**/node_modules/**"] })) {
-  if (NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8"))) isolated.push(path);
-}
+type Options = NonNullable<TestProjectInlineConfiguration["test"]>;
 
+const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages,examples}";
+/** `conformance/documents` is a package with its own tools and configuration. */
+const EXCLUDED = [...defaultExclude, "conformance/documents/**"];
+const END_TO_END = [`${FOLDERS}/**/e2e/**/*.test.ts`, "server/test/**/*.test.ts", `${FOLDERS}/**/*.e2e-test.ts`];
+
+/** These start first, so that none of them runs alone at the end. */
 const SLOWEST = [
   "concordance/e2e/membership.long-test.ts",
   "concordance/e2e/durability.long-test.ts",
   "concordance/differential/differential.long-test.ts",
+  "server/cluster/faults.cluster-test.ts",
+  "server/cluster/guard/one-agent.cluster-test.ts",
+  "server/cluster/relay/messages.cluster-test.ts",
+  "scripts/cluster/conformance/sample.cluster-test.ts",
+  "scripts/cluster/local-cluster.cluster-test.ts",
+  "server/cluster/identity/identity.cluster-test.ts",
 ];
 
-const LONG_TIMEOUTS = { testTimeout: 600_000, hookTimeout: 600_000 };
+/**
+ * Options of files that run one after the other in a worker, which loads each module once. Node.js loads them as it loads the product,
+ * which is faster than Vite and has no `vi.mock`.
+ */
+const SHARED_PROCESS: Options = {
+  isolate: false,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  setupFiles: ["./scripts/test/setup.ts"],
+  // Programs that tests start then strip the types of a module only once.
+  env: { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "node-compile-cache") },
+  // A larger young generation saves collections.
+  execArgv: ["--min-semi-space-size=16"],
+};
+
+/**
+ * A file gets its own process if it changes that process (by mocks, fake timers, environment variables, handlers, flags or limits),
+ * measures its memory, or imports JSX, which only Vite can load.
+ */
+const NEEDS_OWN_PROCESS =
+  /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|limitFiles\(process\.pid|\.tsx";/;
+
+/** Returns the project `name`, and `name-isolated` for those of its files that need their own process. */
+function withIsolated(name: string, include: string[], exclude: string[]): Options[] {
+  const isolated = globSync(include, { exclude }).filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
+  return [
+    { ...SHARED_PROCESS, name, include, exclude: [...exclude, ...isolated] },
+    { name: `${name}-isolated`, include: isolated, exclude },
+  ];
+}
+
+/** Returns the project of the files `*.NAME-test.ts`. */
+function suite(name: string, options: Options = {}): Options {
+  return { ...SHARED_PROCESS, name, include: [`${FOLDERS}/**/*.${name}-test.ts`], exclude: EXCLUDED, ...options };
+}
+
+// Vitest runs projects with different numbers of workers one after the other, and asks for their order.
+const PROJECTS: Options[] = [
+  ...withIsolated("unit", [`${FOLDERS}/**/*.test.ts`], [...EXCLUDED, ...END_TO_END]),
+  ...withIsolated("e2e", END_TO_END, EXCLUDED),
+  suite("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
+  suite("s3"),
+  suite("browser", { maxWorkers: 1, sequence: { groupOrder: 1 } }),
+  // Each file starts servers and runs many checks at a time.
+  suite("conformance", { maxWorkers: 1, sequence: { groupOrder: 1 } }),
+  // The tests wait for heartbeats, takeovers and timeouts for about half of their time.
+  suite("cluster", { maxWorkers: 4, sequence: { groupOrder: 2 }, globalSetup: "server/cluster/testing/start-postgres.ts" }),
+];
 
 export default defineConfig({
   test: {
-    ...PATIENT,
-    // Tests start processes, listen on sockets and share two cores.
     pool: "forks",
     maxWorkers: 2,
+    // Tests wait for events, so these limits only end a test that hangs.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
+    expect: { poll: { timeout: 100_000 } },
     sequence: { sequencer: slowestFirst(SLOWEST) },
-    projects: [
-      { extends: true, test: { name: "quick", include: [QUICK], exclude: [...exclude, ...isolated], ...IN_SHARED_PROCESS } },
-      { extends: true, test: { name: "isolated", include: isolated, exclude } },
-      // `npm run test:long`: files that take more than 8 seconds on an idle machine, and many times that on a busy one.
-      { extends: true, test: { name: "long", include: [LONG], exclude, ...LONG_TIMEOUTS, ...IN_SHARED_PROCESS } },
-    ],
+    projects: PROJECTS.map((test) => ({ extends: true, test })),
   },
 });
