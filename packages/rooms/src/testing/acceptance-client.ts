@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type ClientConfig, createDialogueClient, type Presence, type RoomContext } from "../client/index.ts";
 import { BURST, burstOf, ROOMS, sendBurst } from "./acceptance-resume.ts";
 import { FaultyNetwork } from "./faulty-network.ts";
-import type { Stage } from "./server-under-test.ts";
+import type { Stage } from "./tested-server.ts";
 
 /** Creates a client that reconnects at once, and ends with the test. */
 export function testClient(config: ClientConfig) {

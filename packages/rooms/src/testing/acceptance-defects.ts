@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { FaultyNetwork } from "./faulty-network.ts";
 import { Peer } from "./peer.ts";
-import type { Stage } from "./server-under-test.ts";
+import type { Stage } from "./tested-server.ts";
 
 const DENIED = { ok: false, code: "PERMISSION_DENIED" };
 const error = (code: string) => ["error", { code, message: expect.any(String) }];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { DATA_BYTES, HISTORY_RATE, TRIGGER_RATE } from "../core/limits.ts";
 import { Peer } from "./peer.ts";
-import type { Stage } from "./server-under-test.ts";
+import type { Stage } from "./tested-server.ts";
 
 const TEXT = expect.any(String);
 const NUMBER = expect.any(Number);

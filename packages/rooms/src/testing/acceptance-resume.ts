@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { FaultyNetwork } from "./faulty-network.ts";
 import { Peer } from "./peer.ts";
-import type { Stage } from "./server-under-test.ts";
+import type { Stage } from "./tested-server.ts";
 
 /** Rooms of the events of a burst, in their order. */
 export const BURST = ["red", "red", "green", "blue", "green", "red", "blue", "blue"];

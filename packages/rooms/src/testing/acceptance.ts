@@ -3,10 +3,10 @@ import { clientTests } from "./acceptance-client.ts";
 import { defectTests } from "./acceptance-defects.ts";
 import { requestTests } from "./acceptance-requests.ts";
 import { resumeTests } from "./acceptance-resume.ts";
-import { type ServerUnderTest, stageOf } from "./server-under-test.ts";
+import { type ServerUnderTest, stageOf } from "./tested-server.ts";
 
 export { ACCEPTANCE_ROOMS } from "./acceptance-rooms.ts";
-export type { ServerUnderTest } from "./server-under-test.ts";
+export type { ServerUnderTest } from "./tested-server.ts";
 
 /** Defines the tests that every server of rooms passes by Socket.IO: the embedded library and the gateway. */
 export function acceptance(name: string, start: () => Promise<ServerUnderTest>): void {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
-import type { ServerUnderTest } from "./server-under-test.ts";
+import type { ServerUnderTest } from "./tested-server.ts";
 
 const PROGRAM = fileURLToPath(new URL("./embedded-server.ts", import.meta.url));
 
