@@ -1,7 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { removeEndedJobs } from "../core/jobs/job-retention.ts";
 import { Metrics } from "../core/observability/metrics.ts";
-import { writeFact } from "../core/platform/facts.ts";
+import { writeFact } from "../core/platform/gateway-facts.ts";
 import type { Drain } from "../features/gateways/drain.ts";
 import type { OpenAccess } from "../identity/people/access/open-access.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";

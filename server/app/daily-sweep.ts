@@ -1,4 +1,4 @@
-import { readFact, writeFact } from "../core/platform/facts.ts";
+import { readFact, writeFact } from "../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../core/platform/platform-database.ts";
 import { Elsewhere, type Gateways } from "../core/util/gateways.ts";
 

@@ -26,9 +26,9 @@ import { projectDefaults } from "../features/settings/projects/project-defaults.
 import { ProjectsOperations } from "../features/settings/projects/projects-operations.ts";
 import { TenantSettingsOperations } from "../features/settings/values/settings-operations.ts";
 import { SkillsOperations } from "../features/skills/skills-operations.ts";
-import { SessionFilesOperations } from "../files/workspace/files-operations.ts";
+import { SessionFilesOperations } from "../files/workspace/session-files-operations.ts";
 import { ApiKeysOperations } from "../identity/people/api-keys/api-keys-operations.ts";
-import { invitationMailer } from "../identity/people/invitations/invitation-mail.ts";
+import { invitationMailer } from "../identity/people/invitations/invitation-email.ts";
 import { InvitationsOperations } from "../identity/people/invitations/invitations-operations.ts";
 import { MembersService } from "../identity/people/members/members-service.ts";
 import { SignInProvidersOperations } from "../identity/people/providers/sign-in-providers-operations.ts";

@@ -1,6 +1,6 @@
 import type { EncryptionKeys } from "../core/security/encryption-keys.ts";
 import { permittedHost, restrictedFetch } from "../core/security/restricted-fetch.ts";
-import { MailChannel } from "../features/notifications/channels/mail-channel.ts";
+import { MailChannel } from "../features/notifications/channels/email-channel.ts";
 import { PushChannel } from "../features/notifications/channels/push-channel.ts";
 import { PushKeys } from "../features/notifications/channels/push-keys.ts";
 import { WebhookChannel } from "../features/notifications/channels/webhook-channel.ts";

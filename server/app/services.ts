@@ -1,7 +1,7 @@
 import { JobRunner } from "../core/jobs/job-runner.ts";
 import { JournalReaders } from "../core/jobs/journal-readers.ts";
+import { MailDomains } from "../core/platform/email-domains.ts";
 import { GatewayDatabase } from "../core/platform/gateway-database.ts";
-import { MailDomains } from "../core/platform/mail-domains.ts";
 import { MembershipIndex } from "../core/platform/membership-index.ts";
 import { OperatorAuthority } from "../core/platform/operator-authority.ts";
 import type { PlatformDatabase } from "../core/platform/platform-database.ts";
@@ -36,8 +36,8 @@ import { AutoJoin } from "../identity/people/invitations/auto-join.ts";
 import { Invitations } from "../identity/people/invitations/invitations.ts";
 import { MemberDirectory } from "../identity/people/members/member-directory.ts";
 import { RoleChanges } from "../identity/people/members/role-changes.ts";
-import { CompanyProviders } from "../identity/people/providers/company-providers.ts";
 import { ProviderStore } from "../identity/people/providers/provider-store.ts";
+import { CompanyProviders } from "../identity/people/providers/sso-providers.ts";
 import { RoleStore } from "../identity/people/roles/role-store.ts";
 import { EventStreams } from "../sessions/event-streams.ts";
 import { HistoryService } from "../sessions/history/history-service.ts";

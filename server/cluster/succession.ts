@@ -8,8 +8,8 @@ import { HostSockets } from "../sessions/hosting/host-sockets.ts";
 import type { Query } from "./database/database.ts";
 import { GuardedHosts } from "./guard/guarded-hosts.ts";
 import { hostMarker, killProcessesOf } from "./guard/guarded-processes.ts";
+import { mayContinue } from "./membership/failure-detector.ts";
 import type { Membership } from "./membership/membership.ts";
-import { mayContinue } from "./membership/watch.ts";
 import { sessionKey, sessionOf } from "./sessions/session-ownership.ts";
 
 export interface SuccessionOptions {

@@ -6,8 +6,8 @@ import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/cl
 import { Database, violates } from "../../../server/cluster/database/database.ts";
 import { migrate } from "../../../server/cluster/database/schema.ts";
 import { joinPayloads, writeTick } from "../../../server/cluster/logs/log-table.ts";
+import type { Beat } from "../../../server/cluster/membership/failure-detector.ts";
 import { BEAT, DECLARE_GONE, JOIN, SUCCEED } from "../../../server/cluster/membership/statements.ts";
-import type { Beat } from "../../../server/cluster/membership/watch.ts";
 import { startTestCluster } from "../../../server/cluster/testing/test-cluster.ts";
 import { ModelDatabase } from "./model-database.ts";
 

@@ -1,4 +1,4 @@
-import type { Beat } from "../../../server/cluster/membership/watch.ts";
+import type { Beat } from "../../../server/cluster/membership/failure-detector.ts";
 import type { Flaw } from "./flaws.ts";
 
 /** Result of a claim: `taken`, `fenced`, `again`, or the ID of the owner. */

@@ -8,7 +8,7 @@ import {
   startWatch,
   type Watch,
   worksUntil,
-} from "../../../server/cluster/membership/watch.ts";
+} from "../../../server/cluster/membership/failure-detector.ts";
 import type { Flaw } from "./flaws.ts";
 import type { ModelDatabase } from "./model-database.ts";
 

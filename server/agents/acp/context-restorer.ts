@@ -4,8 +4,8 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../runtime/agent-runtime.ts";
 import type { SessionWriter, StoredSession } from "./agent-memory.ts";
+import { retell } from "./conversation-text.ts";
 import type { OpenSession } from "./handshake.ts";
-import { retell } from "./retelling.ts";
 
 /** Maximum number of times the conversation is sent to an agent. Each time, half as much of it is sent. */
 const MAX_ATTEMPTS = 5;

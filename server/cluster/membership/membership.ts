@@ -2,8 +2,8 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { Peer } from "../../core/util/gateways.ts";
 import { Database } from "../database/database.ts";
 import type { Fence } from "../fence.ts";
+import { answered, answerTime, type Beat, beatInterval, startWatch, worksUntil } from "./failure-detector.ts";
 import { BEAT, DECLARE_GONE, DISCONNECT, JOIN, SUCCEED } from "./statements.ts";
-import { answered, answerTime, type Beat, beatInterval, startWatch, worksUntil } from "./watch.ts";
 
 /** A gateway that is not gone. */
 export interface Member extends Peer {

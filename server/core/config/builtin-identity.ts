@@ -1,4 +1,4 @@
-import type { MailConfig } from "./mail.ts";
+import type { MailConfig } from "./email.ts";
 import { readNetworks } from "./private-networks.ts";
 import { type Env, oneOf } from "./variables.ts";
 

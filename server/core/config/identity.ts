@@ -2,7 +2,7 @@ import { ROLES } from "../../../generated/gateway/permissions.ts";
 import type { Role } from "../../../generated/gateway/types.ts";
 import { type AuthenticationConfig, readAuthentication } from "./authentication.ts";
 import { type BuiltinIdentityConfig, readBuiltinIdentity } from "./builtin-identity.ts";
-import { type MailConfig, readMail } from "./mail.ts";
+import { type MailConfig, readMail } from "./email.ts";
 import type { Env } from "./variables.ts";
 
 /** Configuration of authentication and of new users. */

@@ -1,5 +1,5 @@
 import type { Storage } from "../storage/storage.ts";
-import { readFact, writeFact } from "./facts.ts";
+import { readFact, writeFact } from "./gateway-facts.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 
 export interface MembershipIndexOptions {

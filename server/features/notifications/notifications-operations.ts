@@ -7,7 +7,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { actorOf } from "../settings/actor.ts";
-import type { MailChannel } from "./channels/mail-channel.ts";
+import type { MailChannel } from "./channels/email-channel.ts";
 import type { Channel } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
 import type { PushKeys } from "./channels/push-keys.ts";

@@ -6,7 +6,7 @@ import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { withoutPauses } from "../../core/util/without-pauses.ts";
+import { withoutPauses } from "../../core/util/idle-timeout.ts";
 import { ContentSummary } from "./content-summary.ts";
 import { cleanFileName, fileNameOf, isWithoutFile } from "./file-name.ts";
 import { boundaryOf, MultipartReader, type Part } from "./multipart-reader.ts";

@@ -1,6 +1,6 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Invitations } from "../people/invitations/invitations.ts";
-import type { CompanyProviders } from "../people/providers/company-providers.ts";
+import type { CompanyProviders } from "../people/providers/sso-providers.ts";
 import type { SignedInPerson } from "../provider/protocol.ts";
 import type { BuiltinIdentity, IdentityStart } from "./builtin-identity.ts";
 import { Memberships, type MembershipsOptions } from "./memberships.ts";

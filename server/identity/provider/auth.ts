@@ -4,12 +4,10 @@ import { betterAuth, type GenericEndpointContext } from "better-auth";
 import { APIError, createAuthMiddleware, isAPIError } from "better-auth/api";
 import { deviceAuthorization, jwt, twoFactor } from "better-auth/plugins";
 import { mayResetByMail, prepareReset } from "./account-recovery.ts";
-import { type Companies, isCompanySignIn } from "./companies.ts";
-import { allowUserResolution, CompanyAccounts } from "./company-accounts.ts";
 import type { IdentityDatabase } from "./database.ts";
+import { type Mail, mailBy, type SendMail } from "./email.ts";
 import { checkAddressConfirmed, checkSignIn, endpoints, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
-import { type Mail, mailBy, type SendMail } from "./mail.ts";
 import { hasAllowedLength, MAX_PASSWORD_LENGTH, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
 import { ADDRESS_HEADER, AUDIENCE, AUTH_PATH, type IdentitySettings, KEYS_PATH, TOKEN_LIFETIME_S } from "./protocol.ts";
 import { OTHERS, type RateLimits, RULES } from "./rate-limits.ts";
@@ -17,6 +15,8 @@ import type { RefreshTokens } from "./refresh-tokens.ts";
 import type { Secret } from "./secrets.ts";
 import type { SignInEvents } from "./sign-in-events.ts";
 import { signInRecorder } from "./sign-in-recorder.ts";
+import { allowUserResolution, CompanyAccounts } from "./sso-accounts.ts";
+import { type Companies, isCompanySignIn } from "./sso-registry.ts";
 
 export interface AuthOptions {
   readonly settings: IdentitySettings;

@@ -3,12 +3,12 @@ import { APIError, createAuthEndpoint, getSessionFromCtx } from "better-auth/api
 import { type JwtOptions, signJWT } from "better-auth/plugins";
 import { z } from "zod";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Companies } from "./companies.ts";
 import type { IdentityDatabase } from "./database.ts";
 import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
 import type { CompanyProvider, SignedInPerson } from "./protocol.ts";
 import { TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
+import type { Companies } from "./sso-registry.ts";
 
 export interface EndpointsOptions {
   readonly gateway: GatewayLink;

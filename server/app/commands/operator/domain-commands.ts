@@ -1,4 +1,4 @@
-import { MailDomains, normalizeDomain } from "../../../core/platform/mail-domains.ts";
+import { MailDomains, normalizeDomain } from "../../../core/platform/email-domains.ts";
 import { BY_HOST } from "../../../core/platform/platform-entry.ts";
 import { columns } from "./columns.ts";
 import { CommandFailure } from "./command-failure.ts";

@@ -1,4 +1,4 @@
-import { readFact } from "../../../core/platform/facts.ts";
+import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { joinLink } from "../../../core/platform/join-link.ts";
 import { OperatorInvitations } from "../../../core/platform/operator-invitations.ts";
 import { listOperators, readJournal, removeOperator, storeOperatorEmail } from "../../../core/platform/operator-store.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { readFact } from "../../../core/platform/facts.ts";
+import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { readProcess } from "../../gateway-process.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { openHost } from "../operator/host.ts";

@@ -1,6 +1,6 @@
-import type { Pace } from "./pace.ts";
 import type { Post } from "./post.ts";
 import type { Progress } from "./thread-posts.ts";
+import type { Pace } from "./throttle.ts";
 
 /** Somebody who writes in a thread. */
 export interface Person {

@@ -7,7 +7,7 @@ import {
   RejectedError,
   type Surroundings,
 } from "../conversations/channel.ts";
-import { Pace } from "../conversations/pace.ts";
+import { Pace } from "../conversations/throttle.ts";
 import type { SlackApi } from "./slack-api.ts";
 import { partsOf, type SlackText, textOf, writtenMessage } from "./slack-events.ts";
 import type { SlackFiles } from "./slack-files.ts";

@@ -1,6 +1,6 @@
 import { createECDH } from "node:crypto";
 import type { VapidKeys } from "web-push";
-import { readFact } from "../../../core/platform/facts.ts";
+import { readFact } from "../../../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 
 const PRIVATE_KEY_BYTES = 32;

@@ -13,7 +13,7 @@ import { Upload } from "@aws-sdk/lib-storage";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
-import { withoutPauses } from "../../../core/util/without-pauses.ts";
+import { withoutPauses } from "../../../core/util/idle-timeout.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */

@@ -7,7 +7,7 @@ import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { paginate } from "../../../core/request/paging.ts";
 import type { RoleStore } from "../roles/role-store.ts";
-import type { MailInvitation } from "./invitation-mail.ts";
+import type { MailInvitation } from "./invitation-email.ts";
 import type { InvitationRow, Invitations } from "./invitations.ts";
 
 const HOUR_MS = 3_600_000;

@@ -1,6 +1,6 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { SignInProvider } from "../../../../generated/gateway/types.ts";
-import type { MailDomains } from "../../../core/platform/mail-domains.ts";
+import type { MailDomains } from "../../../core/platform/email-domains.ts";
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
@@ -11,9 +11,9 @@ import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { AUTH_PATH } from "../../provider/protocol.ts";
 import type { RoleStore } from "../roles/role-store.ts";
-import { providerId } from "./company-providers.ts";
 import { checkProvider } from "./provider-check.ts";
 import type { ProviderStore, StoredProvider } from "./provider-store.ts";
+import { providerId } from "./sso-providers.ts";
 
 export interface SignInProvidersOptions {
   readonly store: ProviderStore;

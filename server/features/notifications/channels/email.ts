@@ -1,6 +1,6 @@
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
-import type { Mail } from "../../../identity/provider/mail.ts";
+import type { Mail } from "../../../identity/provider/email.ts";
 import type { Message } from "./message.ts";
 import { answerPath, pageOf, reasonOf, shortened } from "./message-texts.ts";
 

@@ -1,8 +1,8 @@
 import type { Config } from "../../../core/config/environment.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
-import type { SendMail } from "../../../identity/provider/mail.ts";
-import { mailOf } from "./mail.ts";
+import type { SendMail } from "../../../identity/provider/email.ts";
+import { mailOf } from "./email.ts";
 import type { Channel, Message, Recipient, Warn } from "./message.ts";
 
 export interface MailChannelOptions {
@@ -34,7 +34,7 @@ export class MailChannel implements Channel {
     const address = await this.addressOf(to);
     if (mail === null || publicUrl === null || address === null) return 0;
     if (this.#sendMail === null) {
-      const { mailBy } = await import("../../../identity/provider/mail.ts");
+      const { mailBy } = await import("../../../identity/provider/email.ts");
       this.#sendMail = mailBy(mail.smtpUrl, mail.from);
     }
     try {

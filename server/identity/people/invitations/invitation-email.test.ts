@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { InvitationWithToken } from "../../../../generated/gateway/types.ts";
 import { startMailServer } from "../../../test/fixtures/mail-server.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
-import { mailOf } from "./invitation-mail.ts";
+import { mailOf } from "./invitation-email.ts";
 
 const INVITATION = {
   email: "bob@example.com",

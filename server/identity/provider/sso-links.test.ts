@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type CompanySignIn, followsAddress, type Link, linkError, readVerified } from "./company-links.ts";
+import { type CompanySignIn, followsAddress, type Link, linkError, readVerified } from "./sso-links.ts";
 
 const email = "mia@acme.example";
 const SIGN_IN: CompanySignIn = { provider: "main.acme", issuer: "https://acme.example", sub: "7", email, isVerified: true };

@@ -1,6 +1,6 @@
 import type { Config } from "../../../core/config/environment.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
-import type { Mail } from "../../provider/mail.ts";
+import type { Mail } from "../../provider/email.ts";
 
 export interface MailedInvitation {
   /** Address of the invited person. */
@@ -27,7 +27,7 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
   return async (invitation) => {
     // Otherwise the address in the link comes from the request, and could be that of another site.
     if (publicUrl === null) throw new Error("Mail contains links to the gateway. Set PUBLIC_URL to its address.");
-    const { mailBy } = await import("../../provider/mail.ts");
+    const { mailBy } = await import("../../provider/email.ts");
     const { promise: late, reject } = Promise.withResolvers<never>();
     const timer = setTimeout(() => reject(new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`)), PATIENCE_MS);
     try {

@@ -2,16 +2,8 @@ import { randomUUID } from "node:crypto";
 import type { SSOUserResolution, SSOUserResolutionInput } from "@better-auth/sso";
 import type { BetterAuthPlugin } from "better-auth";
 import { endMailedResets } from "./account-recovery.ts";
-import type { Companies } from "./companies.ts";
-import {
-  type CompanySignIn,
-  followsAddress,
-  LINK_ERRORS,
-  type Link,
-  type LinkedAccount,
-  linkError,
-  readVerified,
-} from "./company-links.ts";
+import { type CompanySignIn, followsAddress, LINK_ERRORS, type Link, type LinkedAccount, linkError, readVerified } from "./sso-links.ts";
+import type { Companies } from "./sso-registry.ts";
 import { type Accounts, type Statement, statement } from "./store/account-store.ts";
 
 /** Links of all accounts, also to providers that are gone. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { retell } from "./retelling.ts";
+import { retell } from "./conversation-text.ts";
 
 let seq = 0;
 

@@ -1,4 +1,4 @@
-import type { MailDomains } from "../../../core/platform/mail-domains.ts";
+import type { MailDomains } from "../../../core/platform/email-domains.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { CompanyProvider, CompanyProviders as Found, SignedInPerson } from "../../provider/protocol.ts";
 import type { AutoJoin } from "../invitations/auto-join.ts";
