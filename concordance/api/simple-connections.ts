@@ -18,7 +18,7 @@ const MAX_EARLY_BYTES = 64 * 1024;
  */
 export class SimpleConnections {
   readonly #open = new Set<Connection>();
-  #options: HttpServerOptions | null = null;
+  #context: HttpServerOptions | null = null;
   #isClosing = false;
 
   /** Takes the new connections of a server. */
@@ -27,7 +27,7 @@ export class SimpleConnections {
     if (serve === undefined) throw new Error("The server does not handle connections.");
     server.off("connection", serve).on("connection", (socket: Socket) => {
       const connection: Connection = new Connection(socket, {
-        options: () => this.#options,
+        options: () => this.#context,
         isClosing: () => this.#isClosing,
         onLeft: () => this.#open.delete(connection),
         handOver: () => serve.call(server, socket),
@@ -38,7 +38,7 @@ export class SimpleConnections {
 
   /** Begins to answer requests. Earlier ones are left to the server. */
   serve(options: HttpServerOptions): void {
-    this.#options = options;
+    this.#context = context;
   }
 
   /** Closes idle connections now, and the others after their response. */
@@ -52,7 +52,7 @@ export class SimpleConnections {
   }
 }
 
-interface Surroundings {
+interface ConnectionContext {
   /** Null until the node is ready. */
   readonly options: () => HttpServerOptions | null;
   readonly isClosing: () => boolean;
@@ -64,16 +64,16 @@ interface Surroundings {
 
 class Connection implements HttpCall {
   readonly #socket: Socket;
-  readonly #around: Surroundings;
+  readonly #context: ConnectionContext;
   readonly #reader = new SimpleRequestReader();
   #isBusy = false;
   /** Received before the response to the current request. */
   #early: Buffer[] = [];
   #closing: AbortController | undefined;
 
-  constructor(socket: Socket, around: Surroundings) {
+  constructor(socket: Socket, context: ConnectionContext) {
     this.#socket = socket;
-    this.#around = around;
+    this.#context = context;
     socket.setTimeout(KEEP_ALIVE_MS);
     socket.on("data", this.#onData).on("end", this.#onEnd).on("close", this.#onClose);
     socket.on("timeout", this.closeIfIdle).on("error", this.#onError);
@@ -99,7 +99,7 @@ class Connection implements HttpCall {
       if (this.#early.reduce((sum, { length }) => sum + length, 0) > MAX_EARLY_BYTES) this.#socket.pause();
       return;
     }
-    const options = this.#around.options();
+    const options = this.#context.options();
     // A client that does not read its responses is left to the server, which then stops reading requests.
     const request = options === null || this.#socket.writableLength > 0 ? null : this.#reader.read(bytes);
     const endpoint = request === null ? null : jsonEndpoint(request);
@@ -130,7 +130,7 @@ class Connection implements HttpCall {
     this.#socket.write(text);
     options.onAnswered(row.operation, status, performance.now() - began);
     if (this.#early.length > 0) this.#leave(this.#early);
-    else if (this.#around.isClosing()) this.#socket.end();
+    else if (this.#context.isClosing()) this.#socket.end();
   }
 
   /** Lets the server continue with what was received. */
@@ -138,10 +138,10 @@ class Connection implements HttpCall {
     const socket = this.#socket;
     socket.off("data", this.#onData).off("end", this.#onEnd).off("close", this.#onClose);
     socket.off("timeout", this.closeIfIdle).off("error", this.#onError).setTimeout(0);
-    this.#around.onLeft();
+    this.#context.onLeft();
     socket.pause();
     socket.unshift(Buffer.concat(received));
-    this.#around.handOver();
+    this.#context.handOver();
     socket.resume();
   }
 
@@ -150,7 +150,7 @@ class Connection implements HttpCall {
   };
 
   readonly #onClose = (): void => {
-    this.#around.onLeft();
+    this.#context.onLeft();
     this.#closing?.abort();
   };
 

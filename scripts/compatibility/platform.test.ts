@@ -1,7 +1,7 @@
 import { cp, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { MailDomains } from "../../server/core/platform/email-domains.ts";
+import { EmailDomains } from "../../server/core/platform/email-domains.ts";
 import { GatewayDatabase } from "../../server/core/platform/gateway-database.ts";
 import { openTestStorage } from "../../server/core/storage/testing/test-storage.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
@@ -16,7 +16,7 @@ test.each(FORMATS)("operators, mail domains and memberships of %s are read whole
   await cp(new URL(`${format}/platform.db`, RELEASED), join(dataDir, "platform.db"));
   const { storage } = await openTestStorage(dataDir);
   const platform = new GatewayDatabase(storage);
-  expect(await new MailDomains(platform, Date.now).confirmedDomains("main")).toEqual(["acme.example"]);
+  expect(await new EmailDomains(platform, Date.now).confirmedDomains("main")).toEqual(["acme.example"]);
   expect(await platform.query("SELECT * FROM operators", [])).toEqual([{ user_id: "ada", email: "ada@acme.example", created_at: 1 }]);
   expect(await platform.query("SELECT * FROM memberships", [])).toEqual([{ user_id: "ada", tenant_id: "main" }]);
   expect(await platform.query("SELECT type, actor FROM journal", [])).toEqual([{ type: "mail_domain.confirmed", actor: "operator:host" }]);

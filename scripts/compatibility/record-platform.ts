@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
-import { MailDomains } from "../../server/core/platform/email-domains.ts";
+import { EmailDomains } from "../../server/core/platform/email-domains.ts";
 import { GatewayDatabase } from "../../server/core/platform/gateway-database.ts";
 import { BY_HOST } from "../../server/core/platform/platform-entry.ts";
 import { Storage } from "../../server/core/storage/storage.ts";
@@ -20,7 +20,7 @@ if (!/^platform-\d+$/.test(name)) throw new Error("Missing name. Usage: node scr
 const root = await mkdtemp(join(tmpdir(), "platform-"));
 const { storage } = await Storage.open({ root, openDatabases: 4, onFault: (fault) => process.emitWarning(fault.error.message) });
 const platform = new GatewayDatabase(storage);
-await new MailDomains(platform, Date.now).confirm("main", "acme.example", BY_HOST);
+await new EmailDomains(platform, Date.now).confirm("main", "acme.example", BY_HOST);
 await platform.transact([
   { sql: "INSERT INTO operators (user_id, email, created_at) VALUES ('ada', 'ada@acme.example', 1)", params: [] },
   { sql: "INSERT INTO memberships (user_id, tenant_id) VALUES ('ada', 'main')", params: [] },

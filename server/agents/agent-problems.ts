@@ -3,7 +3,7 @@ import { delimiter, join, resolve } from "node:path";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
 
 /** Place where an agent gets its keys and programs. */
-export interface AgentSurroundings {
+export interface AgentEnvironment {
   /** Environment of the gateway. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Whether the tenant has stored a credential. */
@@ -11,7 +11,7 @@ export interface AgentSurroundings {
 }
 
 /** Returns what an agent lacks, as far as that is known without starting it. Null if nothing is missing. */
-export async function problemOf(entry: AgentConfig, { env, hasCredential }: AgentSurroundings): Promise<string | null> {
+export async function problemOf(entry: AgentConfig, { env, hasCredential }: AgentEnvironment): Promise<string | null> {
   for (const name of entry.credentials ?? []) {
     if (!(await hasCredential(name))) return `The credential ${name} is missing. Store it.`;
   }

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Agent, AgentConfig, AgentPricing } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { type AgentSurroundings, problemOf } from "./agent-problems.ts";
+import { type AgentEnvironment, problemOf } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
 import { endpointUrl } from "./model/endpoint-url.ts";
 import { ModelClient } from "./model/model-client.ts";
@@ -73,9 +73,9 @@ export class AgentCatalogue {
   }
 
   /** Returns what an agent lacks. See `problemOf`. */
-  async problem(agentType: string, surroundings: AgentSurroundings): Promise<string | null> {
+  async problem(agentType: string, environment: AgentEnvironment): Promise<string | null> {
     const entry = this.#entries.get(agentType);
-    return entry === undefined ? null : problemOf(entry, surroundings);
+    return entry === undefined ? null : problemOf(entry, environment);
   }
 
   /** Returns the endpoints of the models that agents use, by agent type. */

@@ -141,7 +141,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       await services.uploadedFiles.close();
       await services.search.close();
       await services.denials.close();
-      if (core.cluster !== null) await unlessFenced(parts.directory.releaseResting(0));
+      if (core.cluster !== null) await unlessFenced(parts.directory.releaseIdle(0));
       // A gateway that has left sends no requests to Podium.
       const agents = [core.catalogue.close(), core.podium?.records.close()];
       if (core.cluster !== null) await unlessFenced(Promise.all(agents));

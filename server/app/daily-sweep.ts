@@ -1,6 +1,6 @@
 import { readFact, writeFact } from "../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../core/platform/platform-database.ts";
-import { Elsewhere, type Gateways } from "../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError } from "../core/util/gateways.ts";
 
 export interface DailySweepOptions {
   readonly gateways: Gateways;
@@ -35,13 +35,13 @@ export class DailySweep {
     try {
       if (await this.#isDue()) await this.#runClaimed();
     } catch (error) {
-      if (!(error instanceof Elsewhere)) throw error;
+      if (!(error instanceof OwnedElsewhereError)) throw error;
     } finally {
       this.#isRunning = false;
     }
   }
 
-  /** @throws Elsewhere */
+  /** @throws OwnedElsewhereError */
   async #runClaimed(): Promise<void> {
     const { gateways, platform, sweep, now } = this.#options;
     await gateways.claim(CLAIM);

@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Doors } from "../cluster/drain/cluster-drain.ts";
+import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
 import { Drain } from "../features/gateways/drain.ts";
 import type { GatewayRegister } from "../features/gateways/gateway-register.ts";
 import { GatewaysOperations } from "../features/gateways/gateways-operations.ts";
@@ -24,7 +24,7 @@ export interface GatewayPartsOptions {
   /** The public port of this gateway. */
   readonly port: number;
   /** Returns the connections, which are created later. */
-  readonly doors: () => Doors;
+  readonly doors: () => GatewayConnections;
 }
 
 /** The parts that differ between a cluster and a gateway that is alone. */
@@ -72,7 +72,7 @@ async function inCluster(
   { directory }: SessionParts,
   { platform }: Services,
   name: string,
-  doors: () => Doors,
+  doors: () => GatewayConnections,
 ): Promise<Setup> {
   const [{ ClusterDrain }, { ClusterRegister }, { ClusterHealth }] = await Promise.all([
     import("../cluster/drain/cluster-drain.ts"),

@@ -144,7 +144,7 @@ export function createOperations(
       {
         store: services.providers,
         roles: services.roles,
-        domains: services.mailDomains,
+        domains: services.emailDomains,
         networks: core.config.builtinIdentity?.providerNetworks ?? null,
         onChange: (tenantId) => {
           services.companies.changed(tenantId);

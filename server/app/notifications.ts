@@ -1,6 +1,6 @@
 import type { EncryptionKeys } from "../core/security/encryption-keys.ts";
 import { permittedHost, restrictedFetch } from "../core/security/restricted-fetch.ts";
-import { MailChannel } from "../features/notifications/channels/email-channel.ts";
+import { EmailChannel } from "../features/notifications/channels/email-channel.ts";
 import { PushChannel } from "../features/notifications/channels/push-channel.ts";
 import { PushKeys } from "../features/notifications/channels/push-keys.ts";
 import { WebhookChannel } from "../features/notifications/channels/webhook-channel.ts";
@@ -11,7 +11,7 @@ import { InboxStore } from "../features/notifications/inbox/inbox-store.ts";
 import { JournalWatch } from "../features/notifications/journal-watch.ts";
 import { NotificationsOperations } from "../features/notifications/notifications-operations.ts";
 import { AnswerLinks } from "../features/notifications/requests/answer-links.ts";
-import { Answers } from "../features/notifications/requests/answers.ts";
+import { RequestAnswers } from "../features/notifications/requests/answers.ts";
 import { Reminders } from "../features/notifications/requests/reminders.ts";
 import { NotificationSettingsStore } from "../features/notifications/settings/settings-store.ts";
 import type { Core } from "./core.ts";
@@ -22,7 +22,7 @@ import type { SessionParts } from "./session-parts.ts";
 export interface Notifications {
   readonly settings: NotificationsOperations;
   readonly inbox: InboxOperations;
-  readonly answers: Answers;
+  readonly answers: RequestAnswers;
   /** Removes old notifications of some tenants. Logs failures. */
   sweep(tenantIds: readonly string[]): Promise<void>;
 }
@@ -52,7 +52,7 @@ export function createNotifications(
   const links = new AnswerLinks(encryptionKeys, now);
   const fetch = restrictedFetch(webhookNetworks);
   const channels = {
-    email: new MailChannel({ config, members, warn }),
+    email: new EmailChannel({ config, members, warn }),
     push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, warn }),
     webhook: new WebhookChannel({ settings, fetch, publicUrl, warn }),
   };
@@ -79,7 +79,7 @@ export function createNotifications(
   return {
     settings: new NotificationsOperations({ settings, channels, storage, pushKeys, isPermitted: permittedHost(webhookNetworks), now }),
     inbox: new InboxOperations(inbox, now),
-    answers: new Answers({ links, inbox, directory, members, sessions }),
+    answers: new RequestAnswers({ links, inbox, directory, members, sessions }),
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) {
         const removing = inbox.removeBefore(tenantId, now() - KEPT_MS);

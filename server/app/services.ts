@@ -1,6 +1,6 @@
 import { JobRunner } from "../core/jobs/job-runner.ts";
 import { JournalReaders } from "../core/jobs/journal-readers.ts";
-import { MailDomains } from "../core/platform/email-domains.ts";
+import { EmailDomains } from "../core/platform/email-domains.ts";
 import { GatewayDatabase } from "../core/platform/gateway-database.ts";
 import { MembershipIndex } from "../core/platform/membership-index.ts";
 import { OperatorAuthority } from "../core/platform/operator-authority.ts";
@@ -37,7 +37,7 @@ import { Invitations } from "../identity/people/invitations/invitations.ts";
 import { MemberDirectory } from "../identity/people/members/member-directory.ts";
 import { RoleChanges } from "../identity/people/members/role-changes.ts";
 import { ProviderStore } from "../identity/people/providers/provider-store.ts";
-import { CompanyProviders } from "../identity/people/providers/sso-providers.ts";
+import { SsoProviders } from "../identity/people/providers/sso-providers.ts";
 import { RoleStore } from "../identity/people/roles/role-store.ts";
 import { EventStreams } from "../sessions/event-streams.ts";
 import { HistoryService } from "../sessions/history/history-service.ts";
@@ -69,12 +69,12 @@ export interface Services {
   platform: PlatformDatabase;
   operators: OperatorAuthority;
   memberships: MembershipIndex;
-  mailDomains: MailDomains;
+  emailDomains: EmailDomains;
   invitations: Invitations;
   apiKeys: { directory: ApiKeyDirectory; store: ApiKeyStore; files: KeyFiles };
   roles: RoleStore;
   providers: ProviderStore;
-  companies: CompanyProviders;
+  companies: SsoProviders;
   credentials: Credentials;
   keyRotation: KeyRotation;
   autoJoin: AutoJoin;
@@ -200,7 +200,7 @@ export function createServices(core: Core, parts: SessionParts): Services {
   const providers = new ProviderStore(storage, secrets);
   const credentials = new Credentials({ store: configStore, secrets, now, warn });
   provisions.add(agentCredentials(credentials, catalogue));
-  const mailDomains = new MailDomains(platform, now);
+  const emailDomains = new EmailDomains(platform, now);
   const memberChanges = core.gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
@@ -227,9 +227,9 @@ export function createServices(core: Core, parts: SessionParts): Services {
     invitations: new Invitations({ storage, sessions: directory, roles, index: memberships, changes: memberChanges, now, onJoined }),
     apiKeys: { directory: apiKeys, store: apiKeyStore, files: keyFiles },
     roles,
-    mailDomains,
+    emailDomains,
     providers,
-    companies: new CompanyProviders({ store: providers, sessions: directory, domains: mailDomains, autoJoin, warn }),
+    companies: new SsoProviders({ store: providers, sessions: directory, domains: emailDomains, autoJoin, warn }),
     credentials,
     keyRotation: new KeyRotation(secrets, [credentials.sealedRecords, ...SEALED_COLUMNS.map((column) => sealedColumn(storage, column))]),
     autoJoin,

@@ -40,7 +40,7 @@ export interface Transports {
   /** Rejects new work, and tells every client that the gateway shuts down. */
   announceShutdown(reason: string): void;
   /** Closes the connections of this gateway's own clients, rejects new ones, and gives up its rooms. Other gateways are still served. */
-  closePublicDoor(reason: string): Promise<void>;
+  closeClientConnections(reason: string): Promise<void>;
   /** Closes the streams of a session, and the connections that other gateways relay to it. Their clients resume at its next owner. */
   evict(sessionId: string): void;
   /** Closes every connection but those that only wait for their HTTP response. */
@@ -179,7 +179,7 @@ export async function createTransports(
       relay?.announceShutdown(reason);
       listener.stopAccepting();
     },
-    async closePublicDoor(reason) {
+    async closeClientConnections(reason) {
       lifecycle.end();
       sockets.announceShutdown(reason);
       streams.announceShutdown(reason, NOT_RELAYED);

@@ -8,7 +8,7 @@ import { type AppliedLimit, limitsFor } from "./budget.ts";
 import type { BudgetStore } from "./budget-store.ts";
 import { fromMicros, toMicros, turnCost } from "./credits.ts";
 import { type Reservation, type ReservationState, reservationState, reserveCharged, reserveUncharged, SPENT } from "./reservation.ts";
-import type { Reserved, TurnCredits } from "./turn-charges.ts";
+import type { ReservedCredits, TurnCredits } from "./turn-charges.ts";
 
 /**
  * Append-only credit ledger of all tenants; the sum of the entries is the balance. A turn reserves credits before the agent is called, and
@@ -75,7 +75,7 @@ export class CreditLedger {
   }
 
   /** @param isFirst whether the turn is about to be accepted */
-  async #reserve(reservation: Reservation, isFirst: boolean): Promise<Reserved> {
+  async #reserve(reservation: Reservation, isFirst: boolean): Promise<ReservedCredits> {
     const { tenantId, userId } = reservation;
     const { budget } = await this.#budgets.read(tenantId);
     const limits = limitsFor(budget, userId, this.#now());
@@ -93,7 +93,7 @@ export class CreditLedger {
   }
 
   /** Reserves what the turn lacks, if balance and limits allow it. Returns null if it has reserved nothing. */
-  async #tryReserve(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<Reserved | null> {
+  async #tryReserve(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<ReservedCredits | null> {
     const now = this.#now();
     const [charged, uncharged] = await this.#storage.transact(registryOf(reservation.tenantId), [
       reserveCharged(reservation, limits, now),

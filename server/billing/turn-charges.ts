@@ -18,7 +18,7 @@ export interface ChargedTurn {
 }
 
 /** Credits that are reserved for a turn. */
-export interface Reserved {
+export interface ReservedCredits {
   /** Millionths of a credit. */
   readonly amount: number;
   /** False if the turn only counts against limits. Never changes for a turn. */
@@ -37,7 +37,7 @@ export interface TurnCredits {
    * @returns null if the agent has no price
    * @throws GatewayError INSUFFICIENT_CREDITS, BUDGET_EXCEEDED
    */
-  reserve(turn: ChargedTurn, total: number, least?: number): Promise<Reserved | null>;
+  reserve(turn: ChargedTurn, total: number, least?: number): Promise<ReservedCredits | null>;
   /** Returns the cost of a turn. `usage` is null if the agent reported nothing. */
   cost(usage: TurnUsage | null): TurnCost;
   /** Releases all credits reserved for a turn that will not run. */

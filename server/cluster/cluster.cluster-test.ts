@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SECTION, type SectionKind } from "../../packages/event-log/journal-format.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
-import { Elsewhere } from "../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../core/util/gateways.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { type ClusterGateway, startTestCluster } from "./testing/test-cluster.ts";
 
@@ -21,7 +21,7 @@ test("a session continues on another gateway with the same epoch and the same by
   const end = await client.runTurn(id, "Hello");
   expect(await sessionOf(second, id)).toMatchObject({ name: "Hello", usage: { inputTokens: expect.any(Number) } });
   expect((await sessionOf(second, id))?.lastSeq).toBeGreaterThanOrEqual(end.seq);
-  await expect(second.cluster.claim({ key: `session/${id}`, tenantId: "dev" })).rejects.toBeInstanceOf(Elsewhere);
+  await expect(second.cluster.claim({ key: `session/${id}`, tenantId: "dev" })).rejects.toBeInstanceOf(OwnedElsewhereError);
 
   await first.close();
   const later = await second.connect();

@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
-import type { Claim, Counting, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
+import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../core/util/serial-queue.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
@@ -29,7 +29,7 @@ import type { PeerServer } from "./peers/peer-server.ts";
 import { moveSessions } from "./sessions/session-moves.ts";
 import { SessionOwnership } from "./sessions/session-ownership.ts";
 import type { SharedStorage } from "./shared-storage.ts";
-import type { Inheritance } from "./succession.ts";
+import type { InheritedState } from "./succession.ts";
 
 /** The parts that `openCluster` has started. */
 export interface ClusterParts {
@@ -40,7 +40,7 @@ export interface ClusterParts {
   readonly membership: Membership;
   readonly peerServer: PeerServer;
   readonly storage: SharedStorage;
-  readonly inheritance: Inheritance;
+  readonly inheritance: InheritedState;
   /** Releases the lock of the data folder. */
   readonly unlock: () => void;
   readonly log: Logger;
@@ -191,7 +191,7 @@ export class Cluster implements Gateways {
     return new ClusterQueue(name, this, this.#locks);
   }
 
-  count(counting: Counting): Promise<WindowCount | null> {
+  count(counting: CounterIncrement): Promise<WindowCount | null> {
     return this.#counters.count(counting);
   }
 

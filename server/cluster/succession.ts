@@ -21,7 +21,7 @@ export interface SuccessionOptions {
 }
 
 /** The things that a gateway has from the last one on its data folder. */
-export interface Inheritance {
+export interface InheritedState {
   readonly hosts: GuardedHosts;
   /** Of the sessions that have an agent in a host. */
   readonly claims: readonly Claim[];
@@ -31,7 +31,7 @@ export interface Inheritance {
  * Declares the last gateway of this data folder gone without waiting: the lock of the folder proves that its process has ended. Keeps its
  * agents that live in hosts, unless another gateway has declared it gone first. Ends all others.
  */
-export async function succeedFormer({ id, config, dataDir, query, membership }: SuccessionOptions): Promise<Inheritance> {
+export async function succeedFormer({ id, config, dataDir, query, membership }: SuccessionOptions): Promise<InheritedState> {
   const file = join(dataDir, "gateway-id");
   const formerId = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? id;
   // Its guard may have been killed with it.

@@ -2,7 +2,7 @@ import type { SessionStatus } from "../../generated/gateway/types.ts";
 import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import { Elsewhere } from "../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../core/util/gateways.ts";
 import { BackgroundRecovery } from "./background-recovery.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { SessionOwners } from "./session-owners.ts";
@@ -132,7 +132,7 @@ export class RestartRecovery {
       return await load(tenantId, sessionId);
     } catch (error) {
       const isDeleted = error instanceof GatewayError && error.code === "SESSION_NOT_FOUND";
-      if (!isDeleted && !(error instanceof Elsewhere)) warn(tenantId, sessionId, "recovering a session failed", error);
+      if (!isDeleted && !(error instanceof OwnedElsewhereError)) warn(tenantId, sessionId, "recovering a session failed", error);
       return undefined;
     }
   }

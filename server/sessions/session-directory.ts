@@ -192,7 +192,7 @@ export class SessionDirectory {
   /**
    * Finds a session of a tenant. If a restart interrupted it, the events that end its turn and its agent are committed by then.
    *
-   * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant; Elsewhere if another gateway owns it
+   * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant; OwnedElsewhereError if another gateway owns it
    */
   async find(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     await this.openTenant(tenantId);
@@ -236,9 +236,9 @@ export class SessionDirectory {
     return this.#memory.handOver(session);
   }
 
-  /** See `SessionMemory.releaseResting`. */
-  releaseResting(restMs: number): Promise<void> {
-    return this.#memory.releaseResting(restMs);
+  /** See `SessionMemory.releaseIdle`. */
+  releaseIdle(restMs: number): Promise<void> {
+    return this.#memory.releaseIdle(restMs);
   }
 
   /** Keeps the sessions in memory, and with this gateway, for which a function returns true. */

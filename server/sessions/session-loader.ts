@@ -40,7 +40,7 @@ export class SessionLoader {
   /**
    * Reads a session, and ends or continues what an earlier process has left open.
    *
-   * @throws GatewayError SESSION_NOT_FOUND; Elsewhere
+   * @throws GatewayError SESSION_NOT_FOUND; OwnedElsewhereError
    */
   async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     const { storage, owners } = this.#options;

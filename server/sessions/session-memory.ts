@@ -101,7 +101,7 @@ export class SessionMemory {
   }
 
   /** Releases the sessions without activity and subscribers. @param restMs time since they were last found */
-  async releaseResting(restMs: number): Promise<void> {
+  async releaseIdle(restMs: number): Promise<void> {
     const releasing: Promise<void>[] = [];
     for (const session of await this.list()) {
       const { tenantId, id } = session.log;

@@ -7,7 +7,7 @@ export interface SessionOwners {
   /**
    * Makes this gateway the owner of a session, and reads it like `Storage.hydrate`.
    *
-   * @throws Elsewhere
+   * @throws OwnedElsewhereError
    */
   hydrate(tenantId: string, sessionId: string): Promise<HydratedSession | null>;
   /** Leaves a session to the gateway that needs it next. All its events must be committed. No-op if this gateway is not the owner. */

@@ -87,14 +87,14 @@ class Stage {
   async checkGlobex(): Promise<void> {
     const client = await this.connect(this.globex);
     expect((await client.request({ type: "list_sessions" }, "session_list")).sessions).toHaveLength(2);
-    for (const sessionId of this.globex.sessions) await goesOn(client, sessionId, this.globex);
+    for (const sessionId of this.globex.sessions) await continues(client, sessionId, this.globex);
     await client.close();
     expect((await fetch(`${this.gateway.url}/health`)).status).toBe(200);
   }
 }
 
 /** A session has what was heard of it, and takes another turn. */
-async function goesOn(client: TestClient, sessionId: string, { logs }: Tenant): Promise<void> {
+async function continues(client: TestClient, sessionId: string, { logs }: Tenant): Promise<void> {
   const before = logs.get(sessionId) ?? [];
   expect((await turnIn(client, sessionId)).slice(0, before.length)).toEqual(before);
   await client.request({ type: "leave_session", sessionId }, "ack");
@@ -161,7 +161,7 @@ test.each(DAMAGE)("a registry that is %s keeps its own tenant out, and nobody el
   // Mended, it is found again, without a restart.
   await copyFile(`${path}.backup`, path);
   const again = await stage.connect(acme);
-  for (const sessionId of acme.sessions) await goesOn(again, sessionId, acme);
+  for (const sessionId of acme.sessions) await continues(again, sessionId, acme);
 });
 
 test.each(DAMAGE)("a session database that is %s is lost to its own session, and to no other", async (_name, damage, reason) => {
@@ -200,14 +200,14 @@ test.each(DAMAGE)("a session database that is %s is lost to its own session, and
   expect((await client.request({ type: "list_sessions" }, "session_list")).sessions.map(({ id }) => id).sort()).toEqual(
     acme.sessions.toSorted(),
   );
-  await goesOn(client, whole, acme);
+  await continues(client, whole, acme);
   await turnIn(client, await client.createSession());
   await stage.checkGlobex();
   expect(await readFile(path)).toEqual(damaged);
 
   // Mended, it is found again, without a restart.
   await copyFile(`${path}.backup`, path);
-  await goesOn(await stage.connect(acme), broken, acme);
+  await continues(await stage.connect(acme), broken, acme);
 });
 
 test("databases that break while they are in use cost nobody else anything, and nobody is told more than that", async () => {

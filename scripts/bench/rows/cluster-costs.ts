@@ -3,7 +3,7 @@ import { READ_CHANGES } from "../../../server/cluster/changes/change-log.ts";
 import { entriesOf, type StoredChange } from "../../../server/cluster/changes/entries.ts";
 import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
-import { BEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
+import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
 import { appendTicks, runningSessions, withPostgres, withStorage } from "../cluster/with-cluster.ts";
 import { processorTime } from "../processor-time.ts";
 import { type Figure, report } from "../result.ts";
@@ -52,10 +52,10 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
     await cluster.storage.copies.apply((await query<StoredChange>(READ_CHANGES, [cluster.id, first])).flatMap(entriesOf));
   const apply = ((await processorTime([process.pid])) - used) / (50 * rows.length);
 
-  const beat = await costOf(TIMES, () => query(BEAT, [cluster.id, 0]));
+  const beat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0]));
   for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);
   await query("ANALYZE");
-  const beatRow = ((await costOf(TIMES / 5, () => query(BEAT, [cluster.id, 0]))) - beat) / 1000;
+  const beatRow = ((await costOf(TIMES / 5, () => query(HEARTBEAT, [cluster.id, 0]))) - beat) / 1000;
   database.close();
   return [
     figure("PostgreSQL: a commit of events", tick),

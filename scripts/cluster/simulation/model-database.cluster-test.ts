@@ -6,8 +6,8 @@ import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/cl
 import { Database, violates } from "../../../server/cluster/database/database.ts";
 import { migrate } from "../../../server/cluster/database/schema.ts";
 import { joinPayloads, writeTick } from "../../../server/cluster/logs/log-table.ts";
-import type { Beat } from "../../../server/cluster/membership/failure-detector.ts";
-import { BEAT, DECLARE_GONE, JOIN, SUCCEED } from "../../../server/cluster/membership/statements.ts";
+import type { Heartbeat } from "../../../server/cluster/membership/failure-detector.ts";
+import { DECLARE_GONE, HEARTBEAT, JOIN, SUCCEED } from "../../../server/cluster/membership/statements.ts";
 import { startTestCluster } from "../../../server/cluster/testing/test-cluster.ts";
 import { ModelDatabase } from "./model-database.ts";
 
@@ -20,12 +20,12 @@ test("the model of the simulation answers random statements as PostgreSQL does",
   const random = new Random(1);
   const gateways: string[] = [];
   const logs = [randomUUID(), randomUUID(), randomUUID()];
-  const counts = (beats: readonly Beat[]) => Object.fromEntries(beats.map(({ id, count }) => [id, count]));
+  const counts = (beats: readonly Heartbeat[]) => Object.fromEntries(beats.map(({ id, count }) => [id, count]));
   const outcomes = new Set<unknown>();
   /** Each returns the answers of PostgreSQL and of the model. */
   const statements: Record<string, (id: string, key: string) => Promise<[unknown, unknown]>> = {
     async beat(id) {
-      const [rows, beats] = [await query<Beat>(BEAT, [id, 0]), model.beat(id)];
+      const [rows, beats] = [await query<Heartbeat>(HEARTBEAT, [id, 0]), model.beat(id)];
       return [rows.length === 0 ? null : counts(rows.filter((row) => row.id !== id)), beats && counts(beats)];
     },
     async declareGone(id) {

@@ -1,4 +1,4 @@
-import type { Beat } from "../../../server/cluster/membership/failure-detector.ts";
+import type { Heartbeat } from "../../../server/cluster/membership/failure-detector.ts";
 import type { Flaw } from "./flaws.ts";
 
 /** Result of a claim: `taken`, `fenced`, `again`, or the ID of the owner. */
@@ -7,7 +7,7 @@ export type ClaimResult = "taken" | "fenced" | "again" | { readonly owner: strin
 /** The statements of the cluster as functions. A test compares them with those of PostgreSQL. */
 export class ModelDatabase {
   /** Of the gateways that are not gone. */
-  readonly beats = new Map<string, Beat>();
+  readonly beats = new Map<string, Heartbeat>();
   readonly claims = new Map<string, { readonly owner: string; readonly serial: number }>();
   /** Sections of each log, by their number. */
   readonly logs = new Map<string, Map<number, string>>();
@@ -22,7 +22,7 @@ export class ModelDatabase {
   }
 
   /** Returns the beats of the others; null if the gateway is gone. */
-  beat(id: string): Beat[] | null {
+  beat(id: string): Heartbeat[] | null {
     const last = this.beats.get(id);
     if (last === undefined) return null;
     this.beats.set(id, { ...last, count: last.count + 1 });

@@ -2,11 +2,11 @@ import type { Timeline } from "../../../concordance/simulation/timeline.ts";
 import {
   answered,
   answerTime,
-  type Beat,
-  beatInterval,
+  type DetectorState,
+  type Heartbeat,
+  heartbeatInterval,
   mayContinue,
-  startWatch,
-  type Watch,
+  startDetector,
   worksUntil,
 } from "../../../server/cluster/membership/failure-detector.ts";
 import type { Flaw } from "./flaws.ts";
@@ -53,7 +53,7 @@ export class SimulatedGateway {
   readonly #busy = new Set<string>();
   /** Actions that wait while the process is frozen; null while it runs. */
   #frozen: (() => void)[] | null = null;
-  #watch: Watch;
+  #watch: DetectorState;
   #confirmedAt = Number.NEGATIVE_INFINITY;
   #serial = 0;
   #isAccusing = false;
@@ -64,7 +64,7 @@ export class SimulatedGateway {
     this.id = id;
     this.#world = world;
     this.#rate = rate;
-    this.#watch = startWatch(this.#now);
+    this.#watch = startDetector(this.#now);
     world.database.join(id, world.takeoverMs);
     this.#beat();
   }
@@ -176,7 +176,7 @@ export class SimulatedGateway {
   #beat(): void {
     const { database, takeoverMs, flaw } = this.#world;
     const sentAt = this.#now;
-    const next = () => this.#after(beatInterval(takeoverMs), () => this.#beat());
+    const next = () => this.#after(heartbeatInterval(takeoverMs), () => this.#beat());
     const onAnswer = (beats: ReturnType<ModelDatabase["beat"]>) => {
       if (beats === null) return this.#end();
       const receivedAt = this.#now;
@@ -196,7 +196,7 @@ export class SimulatedGateway {
   }
 
   /** One accusation runs at a time. */
-  #accuse({ id, count }: Beat): void {
+  #accuse({ id, count }: Heartbeat): void {
     if (this.#isAccusing) return;
     this.#isAccusing = true;
     const end = () => {

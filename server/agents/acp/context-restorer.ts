@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../runtime/agent-runtime.ts";
 import type { SessionWriter, StoredSession } from "./agent-memory.ts";
-import { retell } from "./conversation-text.ts";
+import { formatConversation } from "./conversation-text.ts";
 import type { OpenSession } from "./handshake.ts";
 
 /** Maximum number of times the conversation is sent to an agent. Each time, half as much of it is sent. */
@@ -102,7 +102,7 @@ export class ContextRestorer {
         return { event: { type, how: "lost", messages: 0, leftOut: total, reason: failed }, history: null };
       }
       const maxBytes = Math.floor(LIMITS.retoldBytes / 2 ** this.#attempts);
-      const { text, messages } = retell(await conversation.newest(maxBytes), total, maxBytes);
+      const { text, messages } = formatConversation(await conversation.newest(maxBytes), total, maxBytes);
       return { event: { type, how: "retold", messages, leftOut: total - messages, reason: safeMessage(reason) }, history: text };
     } catch (error) {
       warn("failed to read the conversation for an agent", { reason: String(error) });

@@ -14,7 +14,7 @@ const INTRODUCTION = [
 ].join(" ");
 
 /** A conversation as text for an agent. */
-export interface Retelling {
+export interface ConversationText {
   readonly text: string;
   /** Number of messages in the text. */
   readonly messages: number;
@@ -27,7 +27,7 @@ export interface Retelling {
  * @param total number of messages in the conversation
  * @param maxBytes maximum size of the messages; only the newest one is shortened if it does not fit
  */
-export function retell(newest: readonly HistoryMessage[], total: number, maxBytes: number): Retelling {
+export function formatConversation(newest: readonly HistoryMessage[], total: number, maxBytes: number): ConversationText {
   const tag = freeTag(newest);
   const told: string[] = [];
   let room = maxBytes;

@@ -12,7 +12,7 @@ import { testAgentEntry } from "./testing/start-test-agent.ts";
 const start = () => startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry() }) });
 
 /** Creates the file for which the command `once go` of the test agent waits. */
-const letGo = (gateway: TestGateway, sessionId: string) => writeFile(join(gateway.dataDir, "sessions", sessionId, "workspace", "go"), "");
+const release = (gateway: TestGateway, sessionId: string) => writeFile(join(gateway.dataDir, "sessions", sessionId, "workspace", "go"), "");
 
 /** Starts a session of the test agent and a client that has joined it. */
 async function stage() {
@@ -30,7 +30,7 @@ async function stage() {
   /** Makes the agent run a command after its turn has ended. Returns the turn that it starts for that. */
   const unprompted = async (deed: string) => {
     await client.runTurn(sessionId, `once go ${deed}`);
-    await letGo(gateway, sessionId);
+    await release(gateway, sessionId);
     return client.next("turn_started", ({ startedBy }) => startedBy === "agent");
   };
   return { client, sessionId, ask, events, unprompted };
@@ -79,7 +79,7 @@ test("an editor is shown what an agent does without a prompt, and asked for its 
   const editor = await OfficialClient.connect(gateway.url);
   const sessionId = await openSession(editor, "tester");
   expect(await prompt(editor, sessionId, "once go permission")).toMatchObject({ stopReason: "end_turn" });
-  await letGo(gateway, sessionId);
+  await release(gateway, sessionId);
   await editor.update(sessionId, "agent_message_chunk", ({ content }) => content.type === "text" && content.text.includes("selected"));
   expect(editor.updates(sessionId).filter(({ sessionUpdate }) => sessionUpdate === "user_message_chunk")).toEqual([]);
 });

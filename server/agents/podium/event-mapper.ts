@@ -8,7 +8,7 @@ import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { countOf, type Fields, type PodiumMessage, recordsIn, textOf } from "./message-fields.ts";
 
 /** Effect of a message on the running turn. */
-export type Mapped =
+export type MappedMessage =
   | { readonly kind: "text" | "thought"; readonly text: string }
   | { readonly kind: "event"; readonly event: AgentEvent }
   | { readonly kind: "question"; readonly requestId: string; readonly question: AgentQuestion }
@@ -19,7 +19,7 @@ export type Mapped =
   | { readonly kind: "end"; readonly outcome: TurnOutcome; readonly text: string };
 
 /** Converts a message. `plan` is the agent's plan so far. */
-type Mapping = (content: Fields, plan: readonly PlanEntry[]) => Mapped[];
+type Mapping = (content: Fields, plan: readonly PlanEntry[]) => MappedMessage[];
 
 const NAME_LENGTH = 200;
 const QUESTION_LENGTH = 10_000;
@@ -97,25 +97,25 @@ const MAPPINGS: Readonly<Record<string, Mapping>> = {
 };
 
 /** Converts a message of a coordinator to its effects on the turn. Pure. */
-export function mapMessage({ type, content }: PodiumMessage, plan: readonly PlanEntry[]): Mapped[] {
+export function mapMessage({ type, content }: PodiumMessage, plan: readonly PlanEntry[]): MappedMessage[] {
   return Object.hasOwn(MAPPINGS, type) ? (MAPPINGS[type]?.(content, plan) ?? []) : [];
 }
 
-function event(mapped: AgentEvent): Mapped[] {
+function event(mapped: AgentEvent): MappedMessage[] {
   return [{ kind: "event", event: mapped }];
 }
 
-function saidText(content: Fields): Mapped[] {
+function saidText(content: Fields): MappedMessage[] {
   const text = textOf(content, "text", "delta", "token");
   return text === undefined ? [] : [{ kind: "text", text }];
 }
 
-function thought(content: Fields): Mapped[] {
+function thought(content: Fields): MappedMessage[] {
   const text = textOf(content, "text", "thinking", "delta");
   return text === undefined ? [] : [{ kind: "thought", text }];
 }
 
-function completed(content: Fields): Mapped[] {
+function completed(content: Fields): MappedMessage[] {
   const usage = isRecord(content["usage"]) ? content["usage"] : content;
   const [inputTokens, outputTokens] = [countOf(usage, "input_tokens"), countOf(usage, "output_tokens")];
   const isReported = inputTokens !== undefined || outputTokens !== undefined;
@@ -125,14 +125,14 @@ function completed(content: Fields): Mapped[] {
   ];
 }
 
-function asked(content: Fields): Mapped[] {
+function asked(content: Fields): MappedMessage[] {
   const question = truncate(textOf(content, "question", "text", "message") ?? "The agent has a question.", QUESTION_LENGTH);
   const options: QuestionOption[] = offersIn(content).map(({ optionId, name }) => ({ optionId, name }));
   const fields = isRecord(content["fields"]) ? { fields: content["fields"] } : {};
   return [{ kind: "question", requestId: requestIdOf(content), question: { question, ...fields, ...(options.length > 0 && { options }) } }];
 }
 
-function permissionAsked(content: Fields): Mapped[] {
+function permissionAsked(content: Fields): MappedMessage[] {
   const toolName = textOf(content, "tool_name");
   const title = truncate(textOf(content, "title", "question", "message") ?? `The agent asks to use ${toolName ?? "a tool"}.`, NAME_LENGTH);
   const offered = offersIn(content).map(({ optionId, name, kind }): PermissionOption => ({ optionId, name, kind: permissionKind(kind) }));
@@ -148,11 +148,11 @@ function permissionAsked(content: Fields): Mapped[] {
   ];
 }
 
-function resolved(content: Fields): Mapped[] {
+function resolved(content: Fields): MappedMessage[] {
   return [{ kind: "resolved", requestId: requestIdOf(content) }];
 }
 
-function planned(content: Fields): Mapped[] {
+function planned(content: Fields): MappedMessage[] {
   const entries = recordsIn(content, "steps").map((step): PlanEntry => {
     const status = step["status"];
     return {
@@ -164,7 +164,7 @@ function planned(content: Fields): Mapped[] {
   return event({ type: "plan.updated", entries });
 }
 
-function stepped(content: Fields, plan: readonly PlanEntry[], status: PlanEntry["status"]): Mapped[] {
+function stepped(content: Fields, plan: readonly PlanEntry[], status: PlanEntry["status"]): MappedMessage[] {
   const index = countOf(content, "step_index", "index", "step");
   if (index === undefined || index >= plan.length) return [];
   return event({ type: "plan.updated", entries: plan.map((entry, at) => (at === index ? { ...entry, status } : entry)) });

@@ -1,7 +1,7 @@
 import type { PlanEntry } from "../../../generated/gateway/types.ts";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnOutcome } from "../runtime/turn-outcome.ts";
-import { type Mapped, mapMessage } from "./event-mapper.ts";
+import { type MappedMessage, mapMessage } from "./event-mapper.ts";
 import { EventOrder } from "./event-order.ts";
 import { readMessage } from "./message-fields.ts";
 import { answerQuestion, resolveApproval } from "./outgoing.ts";
@@ -70,7 +70,7 @@ export class PodiumTurn {
     if (isEnd) this.#endedBy = text;
   }
 
-  #apply(mapped: Mapped): void {
+  #apply(mapped: MappedMessage): void {
     switch (mapped.kind) {
       case "text":
         this.#hasSpoken = true;

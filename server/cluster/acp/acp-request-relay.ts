@@ -4,7 +4,7 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { Elsewhere, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import {
   type AcpHttpBinding,
@@ -113,7 +113,7 @@ export class AcpRequestRelay implements AcpRequests {
         // The gateway may have just started.
         if (find() === undefined) await gateways.sync();
         const owner = find();
-        if (owner !== undefined) throw new Elsewhere("acp-connection", owner);
+        if (owner !== undefined) throw new OwnedElsewhereError("acp-connection", owner);
         return here();
       },
       async (owner, patienceMs) => there(await this.#pass(asked, owner, patienceMs)),

@@ -1,6 +1,6 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { AcpChannel, MessageRoute } from "../../transports/acp/acp-channel.ts";
 import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
 import type { AcpGateway } from "../../transports/acp/acp-gateway.ts";
@@ -100,7 +100,7 @@ export class RelayedAcpClient implements AcpChannel, AcpRouting {
     try {
       if (!this.#options.lifecycle.isEnding || this.#hasOpen(request)) return await here();
     } catch (error) {
-      if (!(error instanceof Elsewhere)) throw error;
+      if (!(error instanceof OwnedElsewhereError)) throw error;
     }
     this.#signal({ type: "declined", number: this.#numberOf(request) });
     return null;

@@ -1,6 +1,6 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { type Claim, Elsewhere } from "../../core/util/gateways.ts";
+import { type Claim, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { Coalesced } from "../coalesced.ts";
 import type { Database } from "../database/database.ts";
 import { type Claims, LOCK } from "./claims.ts";
@@ -107,7 +107,7 @@ export class Adoption {
     try {
       await this.#claims.claim(claim);
     } catch (error) {
-      if (error instanceof Elsewhere) return;
+      if (error instanceof OwnedElsewhereError) return;
       throw error;
     }
     const resume = this.#resumers.get(claim.key.split("/", 1)[0] ?? "");
@@ -116,7 +116,7 @@ export class Adoption {
     } catch (error) {
       // The claim may have been released, so no other gateway would find it.
       if (error instanceof StorageError && error.failure === "away" && this.#isOn) return this.#adopt(claim, failures);
-      if (error instanceof Elsewhere) return;
+      if (error instanceof OwnedElsewhereError) return;
       this.#log.warn({ ...claim, error }, "continuing after a takeover failed");
       const delayMs = RETRY_MS[failures];
       if (delayMs !== undefined) setTimeout(() => this.#isOn && void this.#adoptOrLog(claim, failures + 1), delayMs).unref();

@@ -1,4 +1,4 @@
-import { type Claim, Elsewhere, type Peer } from "../../core/util/gateways.ts";
+import { type Claim, OwnedElsewhereError, type Peer } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
@@ -88,7 +88,7 @@ export class Claims {
   claim({ key, tenantId }: Claim, despiteDrain = key.startsWith(`${LOCK}/`)): Promise<void> {
     return this.#queue.run(key, async () => {
       const successor = despiteDrain || this.#owned.has(key) ? undefined : this.successor();
-      if (successor !== undefined) throw new Elsewhere(key, successor);
+      if (successor !== undefined) throw new OwnedElsewhereError(key, successor);
       while (!this.#owned.has(key)) {
         const serial = ++this.#serial;
         const [row] = await this.#database.query<ClaimRow>(CLAIM, [this.#id, key, tenantId, serial]);
@@ -97,7 +97,7 @@ export class Claims {
           this.#fence.close();
           throw leftCluster();
         }
-        if (id !== null) throw new Elsewhere(key, { id, address });
+        if (id !== null) throw new OwnedElsewhereError(key, { id, address });
         // Otherwise another gateway has claimed it at the same moment, and the next attempt finds it.
         if (isTaken) this.#owned.set(key, { serial, tenantId });
       }

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
 import { LOCK } from "./claims.ts";
 
@@ -41,7 +41,7 @@ export class ClusterQueue implements Queue {
       try {
         return await this.#gateways.claim({ key, tenantId: "" });
       } catch (error) {
-        if (!(error instanceof Elsewhere)) throw error;
+        if (!(error instanceof OwnedElsewhereError)) throw error;
       }
       await sleep(waitMs * (0.5 + Math.random()));
     }

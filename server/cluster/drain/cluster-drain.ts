@@ -1,15 +1,15 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Logger } from "../../core/observability/logger.ts";
-import { Elsewhere, Unreachable } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { Cluster } from "../cluster.ts";
 import { sessionKey } from "../sessions/session-ownership.ts";
 
 /** The connections of this gateway. */
-export interface Doors {
+export interface GatewayConnections {
   /** Closes the connections of clients, and rejects new ones. Those that other gateways relay stay, unless they use rooms, which move. */
-  closePublicDoor(reason: string): Promise<void>;
+  closeClientConnections(reason: string): Promise<void>;
   /** Ends the relayed connections and the calls of other gateways that watch a session. */
   evict(sessionId: string): void;
 }
@@ -44,7 +44,7 @@ export class ClusterDrain {
   }
 
   /** Resolves when no work is left. */
-  async finish(doors: Doors): Promise<void> {
+  async finish(connections: GatewayConnections): Promise<void> {
     const { cluster, directory, delayMs, log } = this.#options;
     await Promise.all([cluster.announceDrain(), delay(delayMs), cluster.resumed]);
     const services = cluster.beginDrain().catch((error: unknown) => log.warn({ error }, "draining a service failed"));
@@ -54,12 +54,16 @@ export class ClusterDrain {
       if (isIdle || cluster.hasLeft) return services;
       await delay(LOOK_MS);
     }
-    await Promise.all([this.#moveSessions(doors), doors.closePublicDoor("The gateway is drained. Other gateways continue."), services]);
+    await Promise.all([
+      this.#moveSessions(connections),
+      connections.closeClientConnections("The gateway is drained. Other gateways continue."),
+      services,
+    ]);
     // Services may have created sessions.
-    await this.#moveSessions(doors);
+    await this.#moveSessions(connections);
   }
 
-  async #moveSessions(doors: Doors): Promise<void> {
+  async #moveSessions(connections: GatewayConnections): Promise<void> {
     const { cluster, directory, log } = this.#options;
     const begun = new Set<SessionRuntime>();
     let moving = 0;
@@ -68,7 +72,7 @@ export class ClusterDrain {
         if (begun.has(session)) continue;
         begun.add(session);
         moving++;
-        this.#move(session, doors)
+        this.#move(session, connections)
           .catch((error: unknown) => log.warn({ sessionId: session.record.id, error }, "moving a session failed"))
           .finally(() => moving--);
       }
@@ -76,12 +80,12 @@ export class ClusterDrain {
     } while (moving > 0 && !cluster.hasLeft);
   }
 
-  async #move(session: SessionRuntime, doors: Doors): Promise<void> {
+  async #move(session: SessionRuntime, connections: GatewayConnections): Promise<void> {
     const { cluster, directory } = this.#options;
     const { tenantId, id: sessionId } = session.log;
     await session.whenNoTurnRuns();
     await directory.handOver(session);
-    doors.evict(sessionId);
+    connections.evict(sessionId);
     // Other sessions get their next owner when they are used.
     if (session.state.queue.length === 0) return;
     for (const peer of cluster.successors()) {
@@ -109,5 +113,5 @@ export class ClusterDrain {
 }
 
 function unlessElsewhere(error: unknown): void {
-  if (!(error instanceof Elsewhere)) throw error;
+  if (!(error instanceof OwnedElsewhereError)) throw error;
 }

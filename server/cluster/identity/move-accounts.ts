@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { createLogger } from "../../core/observability/logger.ts";
 import { identityFolder } from "../../identity/builtin/identity-folder.ts";
-import { type Answers, OwnIdentity } from "../../identity/builtin/own-identity.ts";
+import { type IdentityAnswers, OwnIdentity } from "../../identity/builtin/own-identity.ts";
 import { audienceFile } from "../../identity/people/auth/audience-file.ts";
 import { SECRETS_FILE } from "../../identity/provider/secrets.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
@@ -113,7 +113,10 @@ async function createTables(from: string, to: string, databaseUrl: string | null
   const identity = new OwnIdentity({
     ...{ publicUrl: "http://localhost", folder, databaseUrl, smtpUrl: null, mailFrom: "", isOpen: false, providerNetworks: [] },
     // Without accounts and requests, it asks nothing else.
-    answers: { companies: async () => ({ providers: [], unreadable: [], offered: [] }) } as Pick<Answers, "companies"> as Answers,
+    answers: { companies: async () => ({ providers: [], unreadable: [], offered: [] }) } as Pick<
+      IdentityAnswers,
+      "companies"
+    > as IdentityAnswers,
     onEnded: () => undefined,
     log: createLogger("silent"),
   });

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { Counting, WindowCount } from "../../core/util/gateways.ts";
+import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 import { Coalesced } from "../coalesced.ts";
 import type { Database, Prepared } from "../database/database.ts";
 
@@ -19,7 +19,7 @@ const ADD: Prepared = {
 };
 const REMOVE_OVER = "DELETE FROM counters WHERE key IN (SELECT key FROM counters WHERE ends_at <= now() FOR UPDATE SKIP LOCKED)";
 
-interface Waiter extends Required<Counting> {
+interface Waiter extends Required<CounterIncrement> {
   readonly resolve: (counted: WindowCount | null) => void;
 }
 
@@ -36,7 +36,7 @@ export class Counters {
   }
 
   /** See `Gateways.count`. */
-  count({ key, windowMs, amount = 1 }: Counting): Promise<WindowCount | null> {
+  count({ key, windowMs, amount = 1 }: CounterIncrement): Promise<WindowCount | null> {
     if (this.#database.isAway) return Promise.resolve(null);
     return new Promise((resolve) => {
       this.#unsent.push({ key: hash("sha256", key, "base64url"), windowMs, amount, resolve });

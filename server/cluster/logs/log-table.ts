@@ -48,7 +48,7 @@ const READ: Prepared = {
 };
 
 /** The content of a commit. */
-export interface Tick extends SectionRows {
+export interface LogCommit extends SectionRows {
   readonly gateway: string;
   /** Logs to remove. */
   readonly removed: readonly string[];
@@ -57,7 +57,7 @@ export interface Tick extends SectionRows {
 /** Stores a commit with one statement. See `Write`. */
 export function writeTick(
   query: Query,
-  tick: Tick,
+  tick: LogCommit,
   serial: number,
   body: string | null,
   isRepeated: boolean,

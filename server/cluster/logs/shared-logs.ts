@@ -9,7 +9,7 @@ import type { Database } from "../database/database.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
 import type { LocalCopy } from "../local-copy.ts";
-import { joinPayloads, type NumberedSection, readLog, type Tick, writeTick } from "./log-table.ts";
+import { joinPayloads, type LogCommit, type NumberedSection, readLog, writeTick } from "./log-table.ts";
 import type { SessionTally } from "./session-tally.ts";
 
 export interface SharedLogsOptions {
@@ -199,7 +199,7 @@ export class SharedLogs {
     if (local.inMemory({ kind: "registry", tenantId }) !== undefined) await disk.check();
   }
 
-  #tickOf(drafts: readonly SectionDraft[], bytes: Buffer, payloads: readonly Buffer[]): Tick {
+  #tickOf(drafts: readonly SectionDraft[], bytes: Buffer, payloads: readonly Buffer[]): LogCommit {
     const removed = drafts.flatMap(({ kind, logId }) => (kind === SECTION.deleted ? logId : []));
     const sections: NumberedSection[] = [];
     for (const [index, { kind, tenantId, logId, firstSeq }] of drafts.entries()) {

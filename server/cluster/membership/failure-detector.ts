@@ -8,14 +8,14 @@
  */
 
 /** The last beat of a gateway. */
-export interface Beat {
+export interface Heartbeat {
   readonly id: string;
   readonly count: number;
   readonly takeoverMs: number;
 }
 
 /** Knowledge of a gateway about the beats of the others. */
-export interface Watch {
+export interface DetectorState {
   /** Time of the last answer of the database. */
   readonly answeredAt: number;
   /** By gateway: its last beat, and the time since which no newer one was seen. */
@@ -23,17 +23,17 @@ export interface Watch {
 }
 
 /** The answer to a beat of this gateway. */
-export interface Answer {
+export interface HeartbeatResult {
   readonly sentAt: number;
   readonly receivedAt: number;
   /** Of all other gateways that are not gone. */
-  readonly beats: readonly Beat[];
+  readonly beats: readonly Heartbeat[];
 }
 
-export interface WatchStep {
-  readonly watch: Watch;
+export interface DetectorStep {
+  readonly watch: DetectorState;
   /** Gateways to declare gone, unless they have a newer beat by then. */
-  readonly accused: readonly Beat[];
+  readonly accused: readonly Heartbeat[];
   /** Gateways that have become gone since the last answer. */
   readonly gone: readonly string[];
 }
@@ -41,7 +41,7 @@ export interface WatchStep {
 const MAX_INTERVAL_MS = 500;
 
 /** Returns the time between two beats. */
-export function beatInterval(takeoverMs: number): number {
+export function heartbeatInterval(takeoverMs: number): number {
   return Math.min(takeoverMs / 12, MAX_INTERVAL_MS);
 }
 
@@ -65,14 +65,14 @@ export function mayContinue(agents: readonly { sessionId: string; isRunning?: bo
   return others.length < agents.length && others.every(({ isRunning }) => isRunning === false);
 }
 
-export function startWatch(now: number): Watch {
+export function startDetector(now: number): DetectorState {
   return { answeredAt: now, seen: new Map() };
 }
 
 /** Returns the knowledge after an answer, and what follows from it. */
-export function answered(watch: Watch, { sentAt, receivedAt, beats }: Answer): WatchStep {
+export function answered(watch: DetectorState, { sentAt, receivedAt, beats }: HeartbeatResult): DetectorStep {
   const seen = new Map<string, { count: number; since: number }>();
-  const accused: Beat[] = [];
+  const accused: Heartbeat[] = [];
   for (const beat of beats) {
     const known = watch.seen.get(beat.id);
     // After a failover of the database, nobody has beaten. Time counts only while this gateway could beat itself.

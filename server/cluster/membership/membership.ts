@@ -2,8 +2,8 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { Peer } from "../../core/util/gateways.ts";
 import { Database } from "../database/database.ts";
 import type { Fence } from "../fence.ts";
-import { answered, answerTime, type Beat, beatInterval, startWatch, worksUntil } from "./failure-detector.ts";
-import { BEAT, DECLARE_GONE, DISCONNECT, JOIN, SUCCEED } from "./statements.ts";
+import { answered, answerTime, type Heartbeat, heartbeatInterval, startDetector, worksUntil } from "./failure-detector.ts";
+import { DECLARE_GONE, DISCONNECT, HEARTBEAT, JOIN, SUCCEED } from "./statements.ts";
 
 /** A gateway that is not gone. */
 export interface Member extends Peer {
@@ -40,7 +40,7 @@ export class Membership {
   /** Gateways that have announced themselves and were not in an answer yet, with the time of their announcement. */
   readonly #announced = new Map<Member, number>();
   #members: readonly Member[];
-  #watch = startWatch(performance.now());
+  #watch = startDetector(performance.now());
   #confirmedAt = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
   #beating: Promise<void> | null = null;
@@ -101,7 +101,7 @@ export class Membership {
   /** Beats now. Resolves when `members` is current, or the beat has failed. */
   async refresh(): Promise<void> {
     await this.#beating;
-    await this.#beatOnce();
+    await this.#sendHeartbeatOnce();
   }
 
   /**
@@ -138,12 +138,12 @@ export class Membership {
     this.#database.close();
   }
 
-  #beatOnce(): Promise<void> {
+  #sendHeartbeatOnce(): Promise<void> {
     if (this.#isStopped) return Promise.resolve();
     this.#beating ??= this.#beat().finally(() => {
       this.#beating = null;
       clearTimeout(this.#timer);
-      if (!this.#isStopped) this.#timer = setTimeout(() => void this.#beatOnce(), beatInterval(this.#options.takeoverMs));
+      if (!this.#isStopped) this.#timer = setTimeout(() => void this.#sendHeartbeatOnce(), heartbeatInterval(this.#options.takeoverMs));
     });
     return this.#beating;
   }
@@ -151,9 +151,9 @@ export class Membership {
   async #beat(): Promise<void> {
     const { self, takeoverMs, fence, log } = this.#options;
     const sentAt = performance.now();
-    let rows: (Member & Beat)[];
+    let rows: (Member & Heartbeat)[];
     try {
-      rows = await this.#database.once(BEAT, [self.id, this.neededPosition()], answerTime(takeoverMs));
+      rows = await this.#database.once(HEARTBEAT, [self.id, this.neededPosition()], answerTime(takeoverMs));
     } catch (error) {
       if (!this.#hasFailed && !this.#isStopped) log.warn({ error }, "storing a beat failed");
       this.#hasFailed = true;
@@ -194,7 +194,7 @@ export class Membership {
   }
 
   /** A failure is repeated after the next beat. */
-  async #accuse({ id, count }: Beat): Promise<void> {
+  async #accuse({ id, count }: Heartbeat): Promise<void> {
     const { self, log } = this.#options;
     // One at a time, so that a connection is left for the beats.
     if (this.#isAccusing) return;

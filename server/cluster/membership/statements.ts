@@ -9,7 +9,7 @@ export const JOIN = `
   INSERT INTO beats (gateway) SELECT id FROM joined`;
 
 /** Stores a beat. Returns all gateways that are not gone; none if this one is. Parameters: ID, position in the table `changes`. */
-export const BEAT: Prepared = {
+export const HEARTBEAT: Prepared = {
   name: "beat",
   text: `
     WITH beat AS (UPDATE beats SET count = count + 1, at = now(), position = greatest(position, $2) WHERE gateway = $1 RETURNING 1)

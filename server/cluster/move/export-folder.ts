@@ -14,7 +14,7 @@ import { loadSnapshot } from "../changes/snapshots.ts";
 import type { Query } from "../database/database.ts";
 import { readLog } from "../logs/log-table.ts";
 import { copyFiles } from "./copy-files.ts";
-import { inMove, type Moved, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
+import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 
 const CHANGES = "SELECT number, gateway, body FROM changes WHERE number > $1 ORDER BY number LIMIT 500";
@@ -24,7 +24,7 @@ const CHANGES = "SELECT number, gateway, body FROM changes WHERE number > $1 ORD
  *
  * @throws StorageError if gateways are running, or the folder is not empty
  */
-export async function exportFolder(options: MoveOptions): Promise<Moved> {
+export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
   await mkdir(layout.root, { recursive: true });
   if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);

@@ -11,7 +11,7 @@ import type { Query } from "../database/database.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
 import { sessionSections } from "../logs/session-sections.ts";
 import { copyFiles } from "./copy-files.ts";
-import { inMove, type Moved, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
+import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 
 /** Number of bytes from which sections are sent to PostgreSQL. */
@@ -23,7 +23,7 @@ const INSERT_BYTES = 1024 * 1024;
  *
  * @throws StorageError if the folder is in use or damaged, or the cluster is not empty
  */
-export async function importFolder(options: MoveOptions): Promise<Moved> {
+export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
   if (!existsSync(layout.journal)) throw new StorageError("failed", `There is no data of a gateway in ${layout.root}.`);
   const unlock = lockFolder(layout.root);

@@ -17,7 +17,7 @@ export interface MoveOptions {
 }
 
 /** Numbers of what was moved. */
-export interface Moved {
+export interface MovedCounts {
   readonly tenants: number;
   readonly sessions: number;
 }

@@ -7,7 +7,7 @@ import { Coalesced } from "../coalesced.ts";
 import { CLUSTER_FILE } from "../files-folder.ts";
 
 /** Age of the last stored beat from which on PostgreSQL is asked again, in ms. */
-const BEAT_MS = 2000;
+const HEARTBEAT_MS = 2000;
 
 /** Checks what a gateway of a cluster depends on, and reports it as metrics. */
 export class ClusterHealth {
@@ -21,7 +21,7 @@ export class ClusterHealth {
     const gauge = (name: string, help: string, read: () => number) => metrics.addGauge(`diminuendo_cluster_${name}`, help, read);
     gauge("gateways", "Gateways that are not known to be gone, including this one.", () => cluster.membership.members.length);
     gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.keys.length);
-    gauge("beat_age_seconds", "Time since this gateway sent its last beat that PostgreSQL has stored.", () => this.#beatAge / 1000);
+    gauge("beat_age_seconds", "Time since this gateway sent its last beat that PostgreSQL has stored.", () => this.#heartbeatAge / 1000);
     gauge("change_position", "Number of the last shared change that this gateway has applied.", () => cluster.changes.position);
     cluster.onGone(metrics.addCounter("diminuendo_cluster_ended_gateways_total", "Other gateways that were lost or shut down."));
   }
@@ -32,9 +32,9 @@ export class ClusterHealth {
    * @throws GatewayError
    */
   async checkDatabase(): Promise<void> {
-    if (this.#beatAge < BEAT_MS) return;
+    if (this.#heartbeatAge < HEARTBEAT_MS) return;
     await this.#cluster.membership.refresh();
-    if (this.#beatAge >= BEAT_MS) throw new GatewayError("INTERNAL", "PostgreSQL does not answer, or does not commit.");
+    if (this.#heartbeatAge >= HEARTBEAT_MS) throw new GatewayError("INTERNAL", "PostgreSQL does not answer, or does not commit.");
   }
 
   /** @throws GatewayError */
@@ -44,7 +44,7 @@ export class ClusterHealth {
     });
   }
 
-  get #beatAge(): number {
+  get #heartbeatAge(): number {
     return performance.now() - this.#cluster.membership.confirmedAt;
   }
 }

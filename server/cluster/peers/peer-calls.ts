@@ -5,7 +5,7 @@ import type { ErrorCode } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import { Elsewhere, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { CALLS, type PeerServer } from "./peer-server.ts";
 
 export interface PeerCallsOptions {
@@ -64,7 +64,7 @@ export class PeerCalls {
     } finally {
       this.#running.delete(gone);
     }
-    if ("elsewhere" in outcome) throw new Elsewhere(outcome.elsewhere.key, outcome.elsewhere.owner);
+    if ("elsewhere" in outcome) throw new OwnedElsewhereError(outcome.elsewhere.key, outcome.elsewhere.owner);
     if ("error" in outcome) throw new GatewayError(outcome.error.code, outcome.error.message, outcome.error.data);
     return outcome.result as Result;
   }
@@ -117,7 +117,7 @@ export class PeerCalls {
 }
 
 function outcomeOf(error: unknown, log: Logger): Outcome {
-  if (error instanceof Elsewhere) return { elsewhere: { key: error.key, owner: error.owner } };
+  if (error instanceof OwnedElsewhereError) return { elsewhere: { key: error.key, owner: error.owner } };
   const { code, message, data } = toGatewayError(error, () => log);
   return { error: { code, message, data } };
 }

@@ -17,7 +17,7 @@ export type LinkQuery = {
 };
 
 /** State of a client at an owner, which is lost if the link breaks. */
-export interface Holdings {
+export interface RelayedClientState {
   /** Number of joined sessions. */
   readonly sessions: number;
   readonly hasRooms: boolean;
@@ -33,10 +33,10 @@ export type SignalToOwner =
 /** A signal to the client's gateway. */
 export type SignalFromOwner =
   /** The message was answered. `outcome` is `ok` or an error code. */
-  | { readonly type: "handled"; readonly outcome: string; readonly holdings: Holdings }
+  | { readonly type: "handled"; readonly outcome: string; readonly holdings: RelayedClientState }
   /** The message had no effect, because the gateway is not the owner or shuts down. */
   | { readonly type: "declined" }
-  | { readonly type: "holdings"; readonly holdings: Holdings }
+  | { readonly type: "holdings"; readonly holdings: RelayedClientState }
   /** Asks for `drained` once the client has read most of what was sent before. It paces replays and large replies. */
   | { readonly type: "probe" }
   /** The next frame is a reply, which may exceed the send buffer of the client. */

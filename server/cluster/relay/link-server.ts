@@ -5,7 +5,7 @@ import { WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeServerShutdown } from "../../../generated/gateway/serializers.ts";
-import { Elsewhere } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { MessagePipeline, type MessagePipelineOptions } from "../../transports/pipeline/message-pipeline.ts";
 import type { Admission } from "../../transports/websocket/admission.ts";
@@ -134,7 +134,7 @@ export class LinkServer {
     await peers.gateways.sync();
     if (messages.lifecycle.isEnding) return DECLINED;
     return handle().catch((error: unknown) => {
-      if (error instanceof Elsewhere) return DECLINED;
+      if (error instanceof OwnedElsewhereError) return DECLINED;
       throw error;
     });
   }

@@ -2,7 +2,7 @@ import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-co
 import { headerLength, writeHeader } from "../../../packages/event-log/text-frame.ts";
 import type { Peer } from "../../core/util/gateways.ts";
 import type { ClientConnection } from "../../transports/websocket/client-connection.ts";
-import { encodeSignal, type Holdings, LINK_PATH, type LinkQuery, type SignalFromOwner } from "./link-protocol.ts";
+import { encodeSignal, LINK_PATH, type LinkQuery, type RelayedClientState, type SignalFromOwner } from "./link-protocol.ts";
 import type { PeerAccess } from "./peer-access.ts";
 import { FIRST_CLIENT_CODE, PeerSocket } from "./peer-socket.ts";
 import { describeCaller } from "./relayed-caller.ts";
@@ -15,7 +15,7 @@ export type LinkResult = { type: "handled"; outcome: string } | { type: "decline
  * connection and is closed by the same rule as without a relay.
  */
 export class OwnerLink {
-  holdings: Holdings = { sessions: 0, hasRooms: false };
+  holdings: RelayedClientState = { sessions: 0, hasRooms: false };
   /** Resolves when the owner has accepted the link. Rejects with `Unreachable`. */
   readonly opened: Promise<void>;
   readonly #client: ClientConnection;

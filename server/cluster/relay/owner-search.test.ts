@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Elsewhere, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { OWNER_PATIENCE_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
 
 const peer = (id: string): Peer => ({ id, address: `http://${id}.example` });
-const at = (id: string) => Promise.reject(new Elsewhere("session/1", peer(id)));
+const at = (id: string) => Promise.reject(new OwnedElsewhereError("session/1", peer(id)));
 
 function start() {
   const listeners: ((id: string) => void)[] = [];

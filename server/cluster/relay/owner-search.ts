@@ -35,8 +35,8 @@ export class OwnerSearch {
   /**
    * Runs a request here, or at its owner. See `followOwner`.
    *
-   * @param here throws `Elsewhere` if another gateway is the owner
-   * @param there throws `Elsewhere` or `Unreachable` only if the request may be repeated. `patienceMs` is the time left for a first answer
+   * @param here throws `OwnedElsewhereError` if another gateway is the owner
+   * @param there throws `OwnedElsewhereError` or `Unreachable` only if the request may be repeated. `patienceMs` is the time left for a first answer
    * @throws GatewayError OWNER_UNAVAILABLE, and the other errors of `here` and `there`
    */
   follow<Result>(here: () => Promise<Result>, there: (owner: Peer, patienceMs: number) => Promise<Result>): Promise<Result> {

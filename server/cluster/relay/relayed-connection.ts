@@ -3,7 +3,7 @@ import type { WebSocket } from "ws";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { RateLimitResult } from "../../transports/pipeline/rate-window.ts";
 import { ClientConnection } from "../../transports/websocket/client-connection.ts";
-import type { Holdings, LinkQuery, SignalFromOwner } from "./link-protocol.ts";
+import type { LinkQuery, RelayedClientState, SignalFromOwner } from "./link-protocol.ts";
 
 /** First byte of an unfragmented binary frame. */
 const FIN_BINARY = 0x82;
@@ -30,7 +30,7 @@ export class RelayedConnection extends ClientConnection {
     return super.joinedCount + this.joinedElsewhere;
   }
 
-  get holdings(): Holdings {
+  get holdings(): RelayedClientState {
     return { sessions: super.joinedCount, hasRooms: this.rooms !== null };
   }
 

@@ -6,7 +6,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
-import type { Handled, HttpReply, HttpRequest, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
+import type { HandledRequest, HttpReply, HttpRequest, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { syncBefore } from "../configuration/sync-before.ts";
 import { OwnerRequest, whileAnswering } from "./owner-request.ts";
 import { outcomeUnknown } from "./owner-search.ts";
@@ -42,7 +42,7 @@ export class RequestRelay {
   }
 
   /** @throws GatewayError */
-  handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
+  handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<HandledRequest> {
     const { peers, pipeline } = this.#options;
     return peers.search.follow(
       () => pipeline.handle(row, request, membership, log),

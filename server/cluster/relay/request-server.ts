@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
 import type { OpenResponse } from "../../transports/rest/open-response.ts";
 import type { HttpReply, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
@@ -52,7 +52,7 @@ export class RequestServer {
       replied();
       return await answerOf(reply, method);
     } catch (error) {
-      if (error instanceof Elsewhere) return DECLINED;
+      if (error instanceof OwnedElsewhereError) return DECLINED;
       if (isDisconnect(error) && open.closed.aborted) throw error;
       const { code, message, data } = toGatewayError(error, log);
       return { head: { type: "error", code, message, data } };

@@ -16,7 +16,7 @@ export interface SavedLog {
 }
 
 /** State of a log after retention. */
-export interface Settlement extends Pick<SavedLog, "savedSeq" | "prunedSeq" | "removed"> {
+export interface RetainedLog extends Pick<SavedLog, "savedSeq" | "prunedSeq" | "removed"> {
   /** Number of the last event. */
   readonly lastSeq: number;
   /** Numbers of the events up to `savedSeq` that are kept. */
@@ -97,7 +97,7 @@ export class RoomTable {
   }
 
   /** Removes what retention has removed, and the sections whose other events were added. */
-  async settle(logId: string, { savedSeq, prunedSeq, removed, kept, lastSeq }: Settlement): Promise<void> {
+  async settle(logId: string, { savedSeq, prunedSeq, removed, kept, lastSeq }: RetainedLog): Promise<void> {
     await this.#write(SETTLE, logId, savedSeq, prunedSeq, JSON.stringify(removed), kept, savedSeq === lastSeq);
   }
 

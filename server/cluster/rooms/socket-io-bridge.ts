@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { type EngineSocket, Outlet } from "../../../packages/rooms/src/socket-io/outlet.ts";
+import { type EngineSocket, PacketWriter } from "../../../packages/rooms/src/socket-io/outlet.ts";
 
 /** Types of the packets of Engine.IO, and of the packet of Socket.IO that connects. */
 const PING = "2";
@@ -44,7 +44,7 @@ export class SocketIoBridge {
   async serve(auth: object): Promise<void> {
     const client = this.#client;
     const owner = this.#owner;
-    const outlet = Outlet.of(client, LIMITS.sendBufferBytes);
+    const outlet = PacketWriter.of(client, LIMITS.sendBufferBytes);
     const silence = setTimeout(() => this.cut(), SILENCE_MS).unref();
     const ended = Promise.withResolvers();
     client.on("data", (data: string | Buffer) => this.#toOwner(data)).once("close", ended.resolve);

@@ -11,7 +11,7 @@ const CHECK_MS = 10_000;
 
 /** Continues the sessions of gateways that are gone, and releases those of this one that rest. */
 export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): void {
-  cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseResting(REST_MS));
+  cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseIdle(REST_MS));
   cluster.adoption.idleKeys = async () => {
     // A registry that cannot be read is reported when its sessions are adopted.
     const live = await Promise.allSettled((await directory.tenants()).map((tenantId) => directory.recovery.live(tenantId)));

@@ -1,4 +1,4 @@
-import type { MailConfig } from "./email.ts";
+import type { EmailConfig } from "./email.ts";
 import { readNetworks } from "./private-networks.ts";
 import { type Env, oneOf } from "./variables.ts";
 
@@ -20,7 +20,7 @@ export interface BuiltinIdentityConfig {
 export interface BuiltinIdentityContext {
   readonly devMode: boolean;
   readonly authUrl: string | null;
-  readonly mail: MailConfig | null;
+  readonly mail: EmailConfig | null;
 }
 
 const IP_ADDRESS = /^(\d{1,3}(\.\d{1,3}){3}|\[.*\])$/;

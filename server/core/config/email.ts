@@ -1,14 +1,14 @@
 import type { Env } from "./variables.ts";
 
 /** The mail server by which the gateway sends mail. */
-export interface MailConfig {
+export interface EmailConfig {
   readonly smtpUrl: string;
   /** Sender. */
   readonly from: string;
 }
 
 /** Reads `SMTP_URL` and `MAIL_FROM`. Returns null if the gateway sends no mail. */
-export function readMail(env: Env, problems: string[]): MailConfig | null {
+export function readEmailConfig(env: Env, problems: string[]): EmailConfig | null {
   const { SMTP_URL: smtpUrl, PUBLIC_URL: publicUrl = "", MAIL_FROM: from } = env;
   if (!smtpUrl) return null;
   if (!URL.canParse(smtpUrl) || !/^smtps?:$/.test(new URL(smtpUrl).protocol)) {

@@ -2,7 +2,7 @@ import { ROLES } from "../../../generated/gateway/permissions.ts";
 import type { Role } from "../../../generated/gateway/types.ts";
 import { type AuthenticationConfig, readAuthentication } from "./authentication.ts";
 import { type BuiltinIdentityConfig, readBuiltinIdentity } from "./builtin-identity.ts";
-import { type MailConfig, readMail } from "./email.ts";
+import { type EmailConfig, readEmailConfig } from "./email.ts";
 import type { Env } from "./variables.ts";
 
 /** Configuration of authentication and of new users. */
@@ -12,13 +12,13 @@ export interface IdentityConfig extends AuthenticationConfig {
   /** The gateway's own identity provider; null if people sign in elsewhere, or not at all. */
   builtinIdentity: BuiltinIdentityConfig | null;
   /** Null if the gateway sends no mail. */
-  mail: MailConfig | null;
+  mail: EmailConfig | null;
 }
 
 /** Reads `AUTH_*`, `JWKS_URL`, `AUTO_JOIN_ROLE`, the mail server, and the settings of the gateway's own identity provider. */
 export function readIdentity(env: Env, devMode: boolean, problems: string[]): IdentityConfig {
   const authentication = readAuthentication(env, problems);
-  const mail = readMail(env, problems);
+  const mail = readEmailConfig(env, problems);
   const builtinIdentity = readBuiltinIdentity(env, { devMode, authUrl: authentication.authUrl, mail }, problems);
   if (!devMode && authentication.authUrl === null && builtinIdentity === null) {
     problems.push("AUTH_URL: is missing. Set it to the issuer of your tokens, for instance https://login.example.com.");

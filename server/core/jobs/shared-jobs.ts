@@ -11,7 +11,7 @@ export interface SharedJobsOptions {
 }
 
 /** Jobs of a tenant that a gateway may take. */
-export interface Share {
+export interface JobShare {
   /** Maximum number of jobs; 0 if none is due. */
   readonly count: number;
   /** Time at which the next job is due, in Unix milliseconds; null if none waits. */
@@ -37,7 +37,7 @@ export class SharedJobs {
    *
    * @param running number of jobs that this gateway runs
    */
-  async share(tenantId: string, running: number): Promise<Share> {
+  async share(tenantId: string, running: number): Promise<JobShare> {
     const { storage, gateways, now } = this.#options;
     const others = gateways.others.length;
     if (others > 0) await delay(Math.min(running, MAX_DELAY_MS) + Math.random() * Math.min(others * SPREAD_MS, MAX_DELAY_MS));

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { BY_GATEWAY } from "../storage/journal-entry.ts";
 import { openTestStorage } from "../storage/testing/test-storage.ts";
-import { MailDomains, normalizeDomain } from "./email-domains.ts";
+import { EmailDomains, normalizeDomain } from "./email-domains.ts";
 import { GatewayDatabase } from "./gateway-database.ts";
 
 test("a domain is confirmed for one tenant, and covers its own addresses only", async () => {
   const { storage } = await openTestStorage();
   const database = new GatewayDatabase(storage);
-  const domains = new MailDomains(database, () => 7);
+  const domains = new EmailDomains(database, () => 7);
   expect(await domains.confirmedDomains("acme")).toEqual([]);
   expect(await domains.confirm("acme", "acme.example", BY_GATEWAY)).toBe(true);
   expect(await domains.confirm("acme", "acme.example", BY_GATEWAY)).toBe(false);

@@ -25,7 +25,7 @@ export function normalizeDomain(text: string): string | null {
 }
 
 /** Mail domains of tenants. Subdomains are domains of their own. */
-export class MailDomains {
+export class EmailDomains {
   readonly #database: PlatformDatabase;
   readonly #now: () => number;
 

@@ -7,16 +7,16 @@ import type { PlatformDatabase } from "./platform-database.ts";
  * - `pushKeys`: key pair with which push messages are signed, as JSON
  * - `sweptAt`: time at which a gateway of a cluster last began to remove old data and finished, in Unix milliseconds
  */
-export type Fact = "memberships" | "process" | "publicUrl" | "pushKeys" | "sweptAt";
+export type GatewayFact = "memberships" | "process" | "publicUrl" | "pushKeys" | "sweptAt";
 
 /** Returns a fact about the gateway; null if it is not known. */
-export async function readFact(database: PlatformDatabase, name: Fact): Promise<string | null> {
+export async function readFact(database: PlatformDatabase, name: GatewayFact): Promise<string | null> {
   const [row] = await database.query<{ value: string }>("SELECT value FROM facts WHERE name = ?", [name]);
   return row?.value ?? null;
 }
 
 /** Stores a fact about the gateway, or removes it if the value is null. */
-export async function writeFact(database: PlatformDatabase, name: Fact, value: string | null): Promise<void> {
+export async function writeFact(database: PlatformDatabase, name: GatewayFact, value: string | null): Promise<void> {
   const statement =
     value === null
       ? { sql: "DELETE FROM facts WHERE name = ?", params: [name] }

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Elsewhere, type Peer, Unreachable } from "../util/gateways.ts";
+import { OwnedElsewhereError, type Peer, Unreachable } from "../util/gateways.ts";
 import { GatewayError } from "./gateway-error.ts";
 
 /** Decides whether and when an operation is repeated after its owner has failed to run it. */
@@ -18,7 +18,7 @@ const ATTEMPTS = 120;
  * Runs an operation here, or at its owner. Each attempt starts here, so gateways that disagree about the owner cannot pass the operation
  * in a circle.
  *
- * @param here throws `Elsewhere` if another gateway is the owner
+ * @param here throws `OwnedElsewhereError` if another gateway is the owner
  */
 export async function followOwner<Result>(
   here: () => Promise<Result>,
@@ -30,7 +30,7 @@ export async function followOwner<Result>(
     try {
       return await here();
     } catch (error) {
-      if (!(error instanceof Elsewhere)) throw error;
+      if (!(error instanceof OwnedElsewhereError)) throw error;
       owner = error.owner;
     }
     try {
@@ -64,5 +64,5 @@ export function backgroundRetries(exhausted: () => Error, signal?: AbortSignal):
 
 /** Whether an error of the owner means that another gateway is the owner, or will be soon. */
 export function isMoving(error: unknown): boolean {
-  return error instanceof Elsewhere || error instanceof Unreachable;
+  return error instanceof OwnedElsewhereError || error instanceof Unreachable;
 }

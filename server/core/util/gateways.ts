@@ -8,8 +8,8 @@ export interface Peer {
 }
 
 /** Another gateway owns what was asked for. Pass the request on to it. */
-export class Elsewhere extends Error {
-  override readonly name = "Elsewhere";
+export class OwnedElsewhereError extends Error {
+  override readonly name = "OwnedElsewhereError";
   readonly key: string;
   readonly owner: Peer;
 
@@ -29,7 +29,7 @@ export interface Claim {
 }
 
 /** An addition to the count of a rate limit. */
-export interface Counting {
+export interface CounterIncrement {
   /** Names the limit and the caller. */
   readonly key: string;
   /** Length of the window, which begins with the first count of the key. */
@@ -66,7 +66,7 @@ export interface Gateways {
   /**
    * Makes this gateway the owner, until it releases the claim or is gone. Does nothing if it is the owner.
    *
-   * @throws Elsewhere
+   * @throws OwnedElsewhereError
    */
   claim(claim: Claim): Promise<void>;
   release(key: string): Promise<void>;
@@ -75,19 +75,19 @@ export interface Gateways {
   /** Returns a queue whose functions with the same key run one after the other on all gateways. Each sees the changes of the one before. */
   queue(name: string): Queue;
   /** Adds to a count of all gateways. Returns null if this gateway is alone or PostgreSQL does not answer: use a count of your own then. */
-  count(counting: Counting): Promise<WindowCount | null>;
+  count(counting: CounterIncrement): Promise<WindowCount | null>;
 
   /** Whether a gateway has ended, or can no longer write. True for an unknown ID. */
   isGone(id: string): Promise<boolean>;
   /** Calls a listener when another gateway is gone. */
   onGone(listener: (id: string) => void): void;
 
-  /** Whether this gateway is being drained. It then gets no further claims: `claim` throws `Elsewhere` with a gateway that serves. */
+  /** Whether this gateway is being drained. It then gets no further claims: `claim` throws `OwnedElsewhereError` with a gateway that serves. */
   readonly isDraining: boolean;
   /** Calls a function when the drain of this gateway begins. It gives up work and claims; the drain waits for it. */
   onDrain(finish: () => Promise<void>): void;
 
-  /** Answers calls of other gateways, after a `sync`. The caller gets a `GatewayError` or `Elsewhere` as it was thrown. */
+  /** Answers calls of other gateways, after a `sync`. The caller gets a `GatewayError` or `OwnedElsewhereError` as it was thrown. */
   serve<Request>(name: string, answer: (request: Request, closed: AbortSignal) => unknown): void;
   /** Calls a function of another gateway. @throws Unreachable */
   call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result>;

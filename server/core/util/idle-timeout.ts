@@ -5,7 +5,7 @@
  * @param paused returns the error after a pause
  * @param signal ends the reading with its reason
  */
-export function withoutPauses<T>(source: AsyncIterable<T>, pauseMs: number, paused: () => Error, signal?: AbortSignal): AsyncIterable<T> {
+export function withIdleTimeout<T>(source: AsyncIterable<T>, pauseMs: number, paused: () => Error, signal?: AbortSignal): AsyncIterable<T> {
   const pieces = source[Symbol.asyncIterator]();
   const next = async () => {
     signal?.throwIfAborted();

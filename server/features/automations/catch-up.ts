@@ -7,7 +7,7 @@ const LATE_MS = 60_000;
 const CAUGHT_UP = 10;
 
 /** Consequences of a planned time that has come. */
-export interface Due {
+export interface DueRuns {
   /** Planned times that run now, the oldest one first. */
   readonly run: readonly Slot[];
   /** The newest time that was missed for good; null if there is none. */
@@ -22,7 +22,7 @@ export interface Due {
  * @param slot the earliest planned time that has not been dealt with
  * @param now Unix milliseconds
  */
-export function dueAt(slot: Slot, timetable: Timetable, policy: CatchUpPolicy, now: number): Due {
+export function dueAt(slot: Slot, timetable: Timetable, policy: CatchUpPolicy, now: number): DueRuns {
   const latest = now - LATE_MS;
   if (slot.time >= latest) return { run: [slot], missed: null, next: nextSlot(timetable, slot.time) };
   const next = nextSlot(timetable, latest - 1);

@@ -41,7 +41,7 @@ export class RemoteTurns {
     );
   }
 
-  /** Like `runLocalTurn`. @throws Unreachable, Elsewhere */
+  /** Like `runLocalTurn`. @throws Unreachable, OwnedElsewhereError */
   async run(peer: Peer, sessionId: string, turn: LocalTurn): Promise<AgentTurnResult> {
     const { owner, prompt, clientTurnId, correlationId, assignment, maxCost, onSpent, signal } = turn;
     const { tenantId, userId } = owner;

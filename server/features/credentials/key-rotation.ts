@@ -11,7 +11,7 @@ export interface UnreadableSecret {
 }
 
 /** Result of a rotation. */
-export interface Rotated {
+export interface RotationResult {
   /** Number of secrets that were encrypted anew. */
   readonly reencrypted: number;
   readonly unreadable: readonly UnreadableSecret[];
@@ -44,7 +44,7 @@ export class KeyRotation {
    *
    * @param signal ends the rotation after the secret that is being replaced
    */
-  async rotate(tenantId: string, signal: AbortSignal): Promise<Rotated> {
+  async rotate(tenantId: string, signal: AbortSignal): Promise<RotationResult> {
     const unreadable = new Map<string, UnreadableSecret>();
     let reencrypted = 0;
     for (const source of this.#sources) {
@@ -54,7 +54,7 @@ export class KeyRotation {
         for (const record of old) {
           signal.throwIfAborted();
           try {
-            if (await record.replace(await this.#anew(record))) reencrypted += 1;
+            if (await record.replace(await this.#reencrypt(record))) reencrypted += 1;
           } catch (error) {
             if (!(error instanceof SealedSecretError)) throw error;
             unreadable.set(record.owner.name, { tenantId, subject: record.owner.name, message: error.message });
@@ -70,7 +70,7 @@ export class KeyRotation {
     return records.filter(({ sealed }) => this.#secrets.keyIdOf(sealed) !== keyId);
   }
 
-  async #anew({ owner, sealed }: SealedRecord): Promise<string> {
+  async #reencrypt({ owner, sealed }: SealedRecord): Promise<string> {
     return this.#secrets.seal(owner, await this.#secrets.open(owner, sealed));
   }
 }

@@ -6,7 +6,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
-import type { KeyRotation, Rotated } from "./key-rotation.ts";
+import type { KeyRotation, RotationResult } from "./key-rotation.ts";
 
 export interface TenantsRotationOptions {
   readonly rotation: KeyRotation;
@@ -37,13 +37,13 @@ export class TenantsRotation {
    * @param signal ends the rotation. What is encrypted until then stays so
    * @throws GatewayError CONFLICT if another gateway has another current key
    */
-  async rotate(tenantIds: readonly string[], origin: Origin, signal: AbortSignal): Promise<Rotated & { readonly keyId: string }> {
+  async rotate(tenantIds: readonly string[], origin: Origin, signal: AbortSignal): Promise<RotationResult & { readonly keyId: string }> {
     const { rotation, sessions, storage } = this.#options;
     const keyId = await rotation.currentKeyId();
     await this.#requireKeyAtAll(keyId).catch((error: unknown) => {
       throw error instanceof Unreachable ? new GatewayError("CONFLICT", "Another gateway does not respond. Retry later.") : error;
     });
-    const results: Rotated[] = [];
+    const results: RotationResult[] = [];
     for (const tenantId of tenantIds) {
       if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
       const result = await rotation.rotate(tenantId, signal);

@@ -10,7 +10,7 @@ export type Location = Pick<TransferProblem, "entry" | "position">;
 const REASONS = 50;
 
 /** Content of a `Tally`, as it is passed between threads. */
-export interface Findings {
+export interface TallySnapshot {
   readonly counts: TransferCount[];
   readonly problems: TransferProblem[];
   readonly omitted: OmittedParts[];
@@ -22,7 +22,7 @@ export interface Findings {
 export class Tally {
   #found = nothing();
 
-  get findings(): Readonly<Findings> {
+  get findings(): Readonly<TallySnapshot> {
     return this.#found;
   }
 
@@ -62,13 +62,13 @@ export class Tally {
   }
 
   /** Returns the findings, and forgets them. */
-  take(): Findings {
+  take(): TallySnapshot {
     const found = this.#found;
     this.#found = nothing();
     return found;
   }
 
-  add({ counts, problems, omitted, errors, warnings }: Findings): void {
+  add({ counts, problems, omitted, errors, warnings }: TallySnapshot): void {
     for (const counted of counts) {
       for (const outcome of ["done", "existing", "failed"] as const) this.count(counted.kind, outcome, counted[outcome]);
     }
@@ -90,7 +90,7 @@ export class Tally {
   }
 }
 
-function nothing(): Findings {
+function nothing(): TallySnapshot {
   return { counts: [], problems: [], omitted: [], errors: 0, warnings: 0 };
 }
 

@@ -10,7 +10,7 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { Elsewhere } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { Tally } from "./tally.ts";
 import { accessOf } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
@@ -68,7 +68,9 @@ export class TransferJobs {
 
   async #asOnlyImport(run: () => Promise<Statement[]>): Promise<Statement[]> {
     const { gateways } = this.#services;
-    await gateways.claim(IMPORTING).catch((error: unknown) => Promise.reject(error instanceof Elsewhere ? this.#later("import") : error));
+    await gateways
+      .claim(IMPORTING)
+      .catch((error: unknown) => Promise.reject(error instanceof OwnedElsewhereError ? this.#later("import") : error));
     return run().finally(() => gateways.release(IMPORTING.key));
   }
 

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { Elsewhere, type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { Connection, HookAnswer, Integration, ReceivedRequest } from "./integration.ts";
 import type { IntegrationStore } from "./integration-store.ts";
@@ -54,7 +54,7 @@ export class ConnectionHolders {
     gateways.subscribe<ConnectionKey>(RELEASED, (released) => void this.update(released));
     gateways.serve<PassedRequest>(RECEIVE, async ({ headers, body, ...key }) => {
       const holder = await this.#holderOf(key);
-      if (holder !== null) throw new Elsewhere(claimKey(key), holder);
+      if (holder !== null) throw new OwnedElsewhereError(claimKey(key), holder);
       return options.find(key.name).receive?.(key.tenantId, { headers, body: Buffer.from(body, "base64") });
     });
     gateways.onDrain(() => this.#handOver());
@@ -88,7 +88,7 @@ export class ConnectionHolders {
         return await gateways.call<HookAnswer>(holder, RECEIVE, { ...key, headers, body: body.toString("base64") });
       } catch (error) {
         if (error instanceof Unreachable) break;
-        if (!(error instanceof Elsewhere)) throw error;
+        if (!(error instanceof OwnedElsewhereError)) throw error;
         holder = error.owner;
       }
     }
@@ -120,7 +120,7 @@ export class ConnectionHolders {
       try {
         await gateways.claim({ key, tenantId });
       } catch (error) {
-        if (error instanceof Elsewhere) return error.owner;
+        if (error instanceof OwnedElsewhereError) return error.owner;
         throw error;
       }
       this.#held.set(key, { tenantId, name, secrets: null });

@@ -7,7 +7,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { actorOf } from "../settings/actor.ts";
-import type { MailChannel } from "./channels/email-channel.ts";
+import type { EmailChannel } from "./channels/email-channel.ts";
 import type { Channel } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
 import type { PushKeys } from "./channels/push-keys.ts";
@@ -17,7 +17,7 @@ import { complete, type NotificationSettingsStore } from "./settings/settings-st
 
 export interface NotificationsOperationsOptions {
   readonly settings: NotificationSettingsStore;
-  readonly channels: { readonly email: MailChannel; readonly push: PushChannel; readonly webhook: Channel };
+  readonly channels: { readonly email: EmailChannel; readonly push: PushChannel; readonly webhook: Channel };
   readonly storage: Pick<Storage, "transact">;
   readonly pushKeys: Pick<PushKeys, "get">;
   /** Whether the host of a URL may be contacted, as far as that is known without a look-up. */

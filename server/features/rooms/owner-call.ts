@@ -1,6 +1,6 @@
 import { RoomError, type RoomErrorCode } from "../../../packages/rooms/src/core/room-error.ts";
 import { backgroundRetries, followOwner } from "../../core/request/follow-owner.ts";
-import { Elsewhere, type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { RoomDirectory } from "./room-directory.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 
@@ -39,7 +39,9 @@ export function defineOwnerCall<Request, Result>(
       () => here(request),
       // A gateway that is drained names any other one, which knows the owner.
       (owner) =>
-        ask(owner, request).catch((error: unknown) => (error instanceof Elsewhere ? ask(error.owner, request) : Promise.reject(error))),
+        ask(owner, request).catch((error: unknown) =>
+          error instanceof OwnedElsewhereError ? ask(error.owner, request) : Promise.reject(error),
+        ),
       backgroundRetries(() => new Unreachable("The gateway that owns the rooms does not answer.")),
     );
   gateways.serve(`rooms.${name}`, here);

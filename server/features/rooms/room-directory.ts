@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import type { RoomCounts } from "../../core/observability/metrics.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { Elsewhere, type Gateways, Unreachable } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { RoomLogs, RoomLogsOptions } from "./room-logs.ts";
 import type { TenantRooms, TenantRoomsOptions } from "./tenant-rooms.ts";
@@ -78,7 +78,7 @@ export class RoomDirectory {
    * Returns the rooms of a tenant. Keep the result only while a client is connected.
    *
    * @throws GatewayError CONFIG_UNAVAILABLE, SHUTTING_DOWN, TENANT_SUSPENDED, TENANT_ARCHIVED
-   * @throws Elsewhere
+   * @throws OwnedElsewhereError
    */
   async of(tenantId: string): Promise<TenantRooms> {
     const loaded = this.#find(tenantId);
@@ -121,7 +121,7 @@ export class RoomDirectory {
         const hasLogs = shared === null ? existsSync(storage.layout.rooms(tenantId)) : await shared.hasLogs(tenantId);
         if (!hasLogs) continue;
         await this.#sweep(tenantId).catch((error: unknown) => {
-          if (!(error instanceof Elsewhere)) throw error;
+          if (!(error instanceof OwnedElsewhereError)) throw error;
           return gateways.call(error.owner, SWEEP, tenantId);
         });
       } catch (error) {
@@ -236,7 +236,7 @@ export class RoomDirectory {
         return await gateways.call(peer, LOAD, tenantId, signal);
       } catch (error) {
         if (signal.aborted) return;
-        if (!(error instanceof Unreachable || error instanceof Elsewhere || error instanceof GatewayError)) throw error;
+        if (!(error instanceof Unreachable || error instanceof OwnedElsewhereError || error instanceof GatewayError)) throw error;
       }
     }
   }

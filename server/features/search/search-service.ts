@@ -4,7 +4,7 @@ import type { TenantGate, TenantPart } from "../../core/platform/tenant-gate.ts"
 import type { Storage } from "../../core/storage/storage.ts";
 import type { FaultListener } from "../../core/storage/thread-client.ts";
 import { EmbeddingModel } from "./embedding-model.ts";
-import type { FindRequest, Found, IndexCalls, QueryCalls, QueryRequest } from "./index/calls.ts";
+import type { FindRequest, IndexCalls, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
 import { LazyThread } from "./lazy-thread.ts";
 import { Sources, type SourcesOptions } from "./sources.ts";
 import { TenantIndexer, type TenantIndexerOptions } from "./tenant-indexer.ts";
@@ -57,7 +57,7 @@ export class SearchService implements TenantPart {
   }
 
   /** @param byMeaning whether to ask the embedding model, if there is one */
-  async find(request: Omit<FindRequest, "meaning">, byMeaning: boolean): Promise<Answer<Found>> {
+  async find(request: Omit<FindRequest, "meaning">, byMeaning: boolean): Promise<Answer<ResultPage>> {
     const meaning = byMeaning ? this.#meaningOf(request) : null;
     return this.#ask(request.tenantId, async () => this.#queries.call("find", { ...request, meaning: await meaning }));
   }

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { EntryCache, type Known } from "./entry-cache.ts";
+import { type CachedKey, EntryCache } from "./entry-cache.ts";
 
-function known(value: unknown, version = 1): Known {
+function known(value: unknown, version = 1): CachedKey {
   return { entry: { value, version, expiresAt: null }, version, asOf: version, epoch: 0 };
 }
 

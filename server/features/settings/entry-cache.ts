@@ -7,7 +7,7 @@ export interface KnownEntry {
 }
 
 /** Cached state of a key. */
-export interface Known {
+export interface CachedKey {
   /** Null if the key has no entry. */
   readonly entry: KnownEntry | null;
   /** Version of the entry or its tombstone; 0 if unknown. */
@@ -20,7 +20,7 @@ export interface Known {
 
 interface Kept {
   readonly owner: object;
-  readonly known: Known;
+  readonly known: CachedKey;
   readonly bytes: number;
 }
 
@@ -50,7 +50,7 @@ export class EntryCache {
   }
 
   /** Returns the state of a key and marks it as used. */
-  use(id: string): Known | undefined {
+  use(id: string): CachedKey | undefined {
     const kept = this.#kept.get(id);
     if (kept === undefined) return undefined;
     this.#kept.delete(id);
@@ -59,12 +59,12 @@ export class EntryCache {
   }
 
   /** Returns the state of a key without marking it as used. */
-  peek(id: string): Known | undefined {
+  peek(id: string): CachedKey | undefined {
     return this.#kept.get(id)?.known;
   }
 
   /** Caches the state of a key, and evicts the least recently used ones if the cache is full. */
-  keep(id: string, known: Known, owner: object): void {
+  keep(id: string, known: CachedKey, owner: object): void {
     this.#drop(id);
     const text = known.entry === null ? "" : (JSON.stringify(known.entry.value) ?? "");
     const bytes = OVERHEAD_BYTES + (id.length + text.length) * 2;

@@ -3,7 +3,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { StoreClient } from "./store-connection.ts";
 
 /** The entries of a namespace. */
-export interface Contents {
+export interface NamespaceEntries {
   /**
    * Minimum revision of the entries. Large namespaces are read in pages at different times, so some entries may be newer.
    */
@@ -35,7 +35,7 @@ export async function readNamespace(
   client: StoreClient,
   namespace: string,
   maxBytes: number = Number.POSITIVE_INFINITY,
-): Promise<Contents> {
+): Promise<NamespaceEntries> {
   const entries: Entry[] = [];
   let revision: number | undefined;
   let bytes = 0;

@@ -52,7 +52,7 @@ export class OpenStore {
       if (hasLost || !isReachable) for (const tenant of this.#tenants.values()) tenant.lostTouch();
     });
     gateways.subscribe<string>(PURGED, (tenantId) => this.release(tenantId));
-    this.#looks = setInterval(() => this.letGo(options.now() - IDLE_MS), LOOK_MS).unref();
+    this.#looks = setInterval(() => this.closeIdle(options.now() - IDLE_MS), LOOK_MS).unref();
   }
 
   /** Returns the configuration of a tenant. It is watched from the first call until it has been idle for some minutes. */
@@ -88,7 +88,7 @@ export class OpenStore {
   }
 
   /** Releases tenants without subscriptions that were last used before a time. @param since Unix milliseconds */
-  letGo(since: number): void {
+  closeIdle(since: number): void {
     for (const [tenantId, tenant] of this.#tenants) {
       if (tenant.usedAt <= since && !tenant.isFollowed) this.release(tenantId);
     }

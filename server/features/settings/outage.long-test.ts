@@ -121,9 +121,9 @@ test("a tenant that nobody uses is let go of, one with a subscription is not, an
     const idle = open.tenant("acme");
     await idle.set("tenant:acme/settings", "k", 1, {});
     await idle.read("tenant:acme/settings", "k");
-    open.letGo(Date.now() - 60_000);
+    open.closeIdle(Date.now() - 60_000);
     expect(open.tenant("acme")).toBe(idle);
-    open.letGo(Date.now());
+    open.closeIdle(Date.now());
     await service.set({ scope: "tenant", key: "k", value: 2 }, testCaller());
     const next = open.tenant("acme");
     expect(next).not.toBe(idle);
@@ -131,7 +131,7 @@ test("a tenant that nobody uses is let go of, one with a subscription is not, an
     const { locate } = await import("./scopes.ts");
     const caller = testCaller();
     await next.subscriptions.begin(locate({ scope: "tenant" }, caller.membership, "read"), caller, undefined, () => true);
-    open.letGo(Date.now());
+    open.closeIdle(Date.now());
     expect(open.tenant("acme")).toBe(next);
   } finally {
     open.close();

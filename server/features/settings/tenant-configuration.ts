@@ -15,9 +15,9 @@ import { LIMITS } from "../../../generated/concordance/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { ChangeOrigins } from "./change-origins.ts";
-import type { EntryCache, Known, KnownEntry } from "./entry-cache.ts";
+import type { CachedKey, EntryCache, KnownEntry } from "./entry-cache.ts";
 import { checkSetting } from "./known-settings.ts";
-import { type Contents, readNamespace, readRevision } from "./namespace-reading.ts";
+import { type NamespaceEntries, readNamespace, readRevision } from "./namespace-reading.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import { inTime } from "./refusals.ts";
 import type { StoreClient, StoreHistory } from "./store-connection.ts";
@@ -48,7 +48,7 @@ export interface TenantConfigurationOptions {
 }
 
 /** Result of a read. */
-export interface Found {
+export interface ReadResult {
   /** Null if there is no entry. */
   readonly entry: KnownEntry | null;
   /** Whether the entry may be outdated because the store is unreachable. */
@@ -63,9 +63,9 @@ interface Observer {
 
 /** Lookup in progress. */
 interface Lookup {
-  readonly result: Promise<Known>;
+  readonly result: Promise<CachedKey>;
   /** Latest state that the watch has reported meanwhile. */
-  reported: Known | null;
+  reported: CachedKey | null;
 }
 
 /** Epoch of states that must be looked up again because their expiry time is unknown. */
@@ -133,7 +133,7 @@ export class TenantConfiguration {
    *
    * @throws GatewayError CONFIG_UNAVAILABLE if the store is unreachable and the entry is not cached
    */
-  async read(namespace: string, key: string): Promise<Found> {
+  async read(namespace: string, key: string): Promise<ReadResult> {
     const { cache, isReachable, isShared } = this.#options;
     const id = idOf(namespace, key);
     const known = cache.use(id);
@@ -171,7 +171,7 @@ export class TenantConfiguration {
    * @param maxBytes maximum size of all keys and values as JSON
    * @throws GatewayError CONFIG_UNAVAILABLE; MESSAGE_TOO_LARGE beyond `maxBytes`
    */
-  contents(namespace: string, maxBytes?: number): Promise<Contents> {
+  contents(namespace: string, maxBytes?: number): Promise<NamespaceEntries> {
     return this.#ask(() => readNamespace(this.#options.client, namespace, maxBytes));
   }
 
@@ -266,13 +266,13 @@ export class TenantConfiguration {
     return { items: items.map(({ key, version }) => ({ key, cas: version })), nextCursor };
   }
 
-  #found({ entry }: Known, isStale: boolean): Found {
+  #found({ entry }: CachedKey, isStale: boolean): ReadResult {
     const isOver = entry !== null && entry.expiresAt !== null && entry.expiresAt <= this.#options.now();
     return { entry: isOver ? null : entry, isStale };
   }
 
   /** Reads a key from the store. Concurrent calls share one request. Rejects with errors of the store's client. */
-  #lookUp(id: string, namespace: string, key: string): Promise<Known> {
+  #lookUp(id: string, namespace: string, key: string): Promise<CachedKey> {
     const running = this.#lookups.get(id);
     if (running !== undefined) return running.result;
     const lookup: Lookup = { reported: null, result: this.#fetch(namespace, key).then((fetched) => this.#fetched(id, fetched)) };
@@ -281,7 +281,7 @@ export class TenantConfiguration {
     return lookup.result;
   }
 
-  async #fetch(namespace: string, key: string): Promise<Known> {
+  async #fetch(namespace: string, key: string): Promise<CachedKey> {
     // Only an open watch reports every change after the response.
     await inTime(this.#watch.opened);
     const epoch = this.#epoch;
@@ -290,11 +290,11 @@ export class TenantConfiguration {
     return { entry: entry === null ? null : known(entry), version: entry?.version ?? 0, asOf: revision, epoch };
   }
 
-  #fetched(id: string, fetched: Known): Known {
+  #fetched(id: string, fetched: CachedKey): CachedKey {
     const { cache } = this.#options;
     const { reported = null } = this.#lookups.get(id) ?? {};
     this.#lookups.delete(id);
-    const newest = [reported, cache.peek(id)].reduce<Known>((best, one) => (one != null && isNews(one, best) ? one : best), fetched);
+    const newest = [reported, cache.peek(id)].reduce<CachedKey>((best, one) => (one != null && isNews(one, best) ? one : best), fetched);
     cache.keep(id, newest, this);
     return newest;
   }
@@ -321,7 +321,7 @@ export class TenantConfiguration {
   }
 
   /** @param isNewest whether the state is the latest one even if the key is not cached */
-  #learn(id: string, reported: Known, isNewest: boolean): void {
+  #learn(id: string, reported: CachedKey, isNewest: boolean): void {
     const lookup = this.#lookups.get(id);
     if (lookup !== undefined && (lookup.reported === null || isNews(reported, lookup.reported))) lookup.reported = reported;
     const { cache } = this.#options;
@@ -339,7 +339,7 @@ export class TenantConfiguration {
 }
 
 /** Whether a reported state is newer than the cached one. */
-function isNews(reported: Known, known: Known): boolean {
+function isNews(reported: CachedKey, known: CachedKey): boolean {
   if (reported.asOf !== known.asOf) return reported.asOf > known.asOf;
   return reported.version > known.version;
 }

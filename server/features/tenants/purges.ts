@@ -4,7 +4,7 @@ import { platformEntry } from "../../core/platform/platform-entry.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
-import { Elsewhere, type Gateways } from "../../core/util/gateways.ts";
+import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
 
@@ -99,7 +99,7 @@ export class Purges {
       await gateways.release(key);
       this.#begun.delete(tenantId);
     } catch (error) {
-      if (error instanceof Elsewhere || this.#isClosing) return void this.#begun.delete(tenantId);
+      if (error instanceof OwnedElsewhereError || this.#isClosing) return void this.#begun.delete(tenantId);
       const { step } = this.progressOf(tenantId);
       this.#options.warn(tenantId, "", `the step ${step} of a purge failed`, error);
       this.#report(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });

@@ -81,7 +81,7 @@ test("an endpoint that is down gets one request after each rest, and everything 
   endpoint.answer = answerWith(500);
   const sessions = Array.from({ length: 20 }, (_, index) => `s${index}`);
   await write(...sessions);
-  await expect.poll(async () => (await webhooks.read("acme", id))?.restsUntil).not.toBeNull();
+  await expect.poll(async () => (await webhooks.read("acme", id))?.cooldownUntil).not.toBeNull();
   await expect.poll(async () => (await jobs()).some(({ state }) => state === "running")).toBe(false);
   const before = endpoint.received.length;
   expect(before).toBeLessThanOrEqual(FAILURES_BEFORE_REST + 10);
@@ -92,7 +92,7 @@ test("an endpoint that is down gets one request after each rest, and everything 
   endpoint.answer = accept;
   await skipWaits();
   await expect.poll(async () => new Set(states(await list(id)))).toEqual(new Set(["succeeded"]));
-  expect(await webhooks.read("acme", id)).toMatchObject({ failures: 0, failingSince: null, restsUntil: null });
+  expect(await webhooks.read("acme", id)).toMatchObject({ failures: 0, failingSince: null, cooldownUntil: null });
 });
 
 test.each(["gone", "failing"])("a webhook whose endpoint is %s is disabled, and its owner learns it", async (reason) => {

@@ -103,8 +103,8 @@ export class Deliveries {
     const [webhook, delivery] = await Promise.all([webhooks.read(tenantId, webhookId), deliveries.read(tenantId, webhookId, deliveryId)]);
     if (webhook === null || delivery === null || delivery.state === "succeeded") return [];
     if (!webhook.isEnabled) return [storeOutcome(deliveryId, { state: "cancelled" })];
-    if (webhook.restsUntil !== null && webhook.restsUntil > now())
-      throw new LaterError(webhook.restsUntil, "The endpoint has failed and rests.");
+    if (webhook.cooldownUntil !== null && webhook.cooldownUntil > now())
+      throw new LaterError(webhook.cooldownUntil, "The endpoint has failed and rests.");
     // After a rest, one request shows whether the endpoint works again.
     if (webhook.failures >= FAILURES_BEFORE_REST && !isProbe) return this.#probes.run(webhookId, () => this.#run(input, context, true));
     const answer = await this.send(tenantId, webhook, delivery.entry, signal);
@@ -126,7 +126,7 @@ export class Deliveries {
     }
     const health = afterFailure(webhook, answer, now());
     const isLast = failures + 1 >= MAX_ATTEMPTS;
-    const nextAttemptAt = isLast ? null : Math.max(now() + retryDelay(failures + 1), health.restsUntil ?? 0);
+    const nextAttemptAt = isLast ? null : Math.max(now() + retryDelay(failures + 1), health.cooldownUntil ?? 0);
     await storage.transact({ kind: "registry", tenantId }, [
       storeAttempt(id, answer),
       storeOutcome(id, { state: isLast ? "failed" : "pending", nextAttemptAt, isCounted: true }),

@@ -10,7 +10,7 @@ import {
   MAX_RETRY_AFTER_MS,
 } from "./endpoint-health.ts";
 
-const HEALTHY: EndpointHealth = { failures: 0, failingSince: null, restsUntil: null };
+const HEALTHY: EndpointHealth = { failures: 0, failingSince: null, cooldownUntil: null };
 const failure = (at: number, fields: Partial<EndpointAnswer> = {}): EndpointAnswer => {
   return { at, durationMs: 10, status: 500, error: "failed", response: "", retryAt: null, ...fields };
 };
@@ -21,8 +21,8 @@ test("an endpoint rests after five failures in a row, each time twice as long, u
   const rests: (number | null)[] = [];
   for (let count = 0; count < FAILURES_BEFORE_REST + 8; count++) {
     health = afterFailure(health, failure(now), now);
-    rests.push(health.restsUntil === null ? null : health.restsUntil - now);
-    now = health.restsUntil ?? now + 1;
+    rests.push(health.cooldownUntil === null ? null : health.cooldownUntil - now);
+    now = health.cooldownUntil ?? now + 1;
   }
   const minutes = [1, 2, 4, 8, 16, 32, 60, 60, 60];
   expect(rests).toEqual([null, null, null, null, ...minutes.map((count) => count * FIRST_REST_MS)]);
@@ -31,14 +31,14 @@ test("an endpoint rests after five failures in a row, each time twice as long, u
 });
 
 test("requests that were on their way when a rest began do not make it longer", () => {
-  const resting = afterFailure({ failures: 4, failingSince: 1, restsUntil: null }, failure(1000), 2000);
-  expect(resting.restsUntil).toBe(2000 + FIRST_REST_MS);
-  expect(afterFailure(resting, failure(1500), 3000)).toMatchObject({ failures: 5, restsUntil: resting.restsUntil });
+  const resting = afterFailure({ failures: 4, failingSince: 1, cooldownUntil: null }, failure(1000), 2000);
+  expect(resting.cooldownUntil).toBe(2000 + FIRST_REST_MS);
+  expect(afterFailure(resting, failure(1500), 3000)).toMatchObject({ failures: 5, cooldownUntil: resting.cooldownUntil });
 });
 
 test("an endpoint can ask for a rest of up to a day", () => {
-  expect(afterFailure(HEALTHY, failure(1000, { retryAt: 61_000 }), 1000)).toMatchObject({ failures: 1, restsUntil: 61_000 });
-  expect(afterFailure(HEALTHY, failure(1000, { retryAt: 10 ** 12 }), 1000).restsUntil).toBe(1000 + MAX_RETRY_AFTER_MS);
+  expect(afterFailure(HEALTHY, failure(1000, { retryAt: 61_000 }), 1000)).toMatchObject({ failures: 1, cooldownUntil: 61_000 });
+  expect(afterFailure(HEALTHY, failure(1000, { retryAt: 10 ** 12 }), 1000).cooldownUntil).toBe(1000 + MAX_RETRY_AFTER_MS);
 });
 
 test("a webhook is disabled when its endpoint is gone, or has failed for three days", () => {

@@ -19,7 +19,7 @@ export interface EndpointHealth {
   /** Time of the first one; null if there is none. */
   readonly failingSince: number | null;
   /** Time before which nothing is sent; null if there is none. */
-  readonly restsUntil: number | null;
+  readonly cooldownUntil: number | null;
 }
 
 /** Reason for which the gateway disables a webhook. */
@@ -34,11 +34,11 @@ export function afterFailure(
   const failingSince = health.failingSince ?? at;
   const disabled = status === GONE ? "gone" : now - failingSince >= FAILING_MS ? "failing" : null;
   // Of the requests that were on their way when the rest began, none makes it longer.
-  const isCounted = health.restsUntil === null || at >= health.restsUntil;
+  const isCounted = health.cooldownUntil === null || at >= health.cooldownUntil;
   const failures = health.failures + (isCounted ? 1 : 0);
   const doublings = failures - FAILURES_BEFORE_REST;
   const rest = isCounted && doublings >= 0 ? now + Math.min(MAX_COOLDOWN_MS, FIRST_REST_MS * 2 ** doublings) : 0;
   const asked = retryAt === null ? 0 : Math.min(retryAt, now + MAX_RETRY_AFTER_MS);
-  const restsUntil = Math.max(health.restsUntil ?? 0, rest, asked);
-  return { failures, failingSince, restsUntil: restsUntil === 0 ? null : restsUntil, disabled };
+  const cooldownUntil = Math.max(health.cooldownUntil ?? 0, rest, asked);
+  return { failures, failingSince, cooldownUntil: cooldownUntil === 0 ? null : cooldownUntil, disabled };
 }

@@ -174,9 +174,9 @@ export function markWorking(id: string): Statement {
 }
 
 /** Returns the statement that stores the health of an endpoint. */
-export function storeHealth(id: string, { failures, failingSince, restsUntil }: EndpointHealth): Statement {
+export function storeHealth(id: string, { failures, failingSince, cooldownUntil }: EndpointHealth): Statement {
   const sql = "UPDATE webhooks SET failures = ?, failing_since = ?, rests_until = ? WHERE id = ?";
-  return { sql, params: [failures, failingSince, restsUntil, id] };
+  return { sql, params: [failures, failingSince, cooldownUntil, id] };
 }
 
 /** Returns the statements by which the gateway disables a webhook. */
@@ -215,7 +215,7 @@ function fromRow(row: Row): StoredWebhook {
     afterSequence: row.after_sequence,
     failures: row.failures,
     failingSince: row.failing_since,
-    restsUntil: row.rests_until,
+    cooldownUntil: row.rests_until,
     createdBy: row.created_by,
     createdAt: row.created_at,
     version: row.version,

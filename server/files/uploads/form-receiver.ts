@@ -6,7 +6,7 @@ import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { withoutPauses } from "../../core/util/idle-timeout.ts";
+import { withIdleTimeout } from "../../core/util/idle-timeout.ts";
 import { ContentSummary } from "./content-summary.ts";
 import { cleanFileName, fileNameOf, isWithoutFile } from "./file-name.ts";
 import { boundaryOf, MultipartReader, type Part } from "./multipart-reader.ts";
@@ -51,7 +51,7 @@ export async function receiveForm(
   pauseMs = PAUSE_MS,
 ): Promise<ReceivedForm> {
   const paused = () => invalidForm(`must not pause for more than ${pauseMs / 1000} s`);
-  const reader = new MultipartReader(withoutPauses(body, pauseMs, paused), boundaryOf(contentType));
+  const reader = new MultipartReader(withIdleTimeout(body, pauseMs, paused), boundaryOf(contentType));
   const folder = join(layout.incoming, randomUUID());
   const discard = () => rm(folder, { recursive: true, force: true });
   const files: ReceivedFile[] = [];

@@ -8,13 +8,13 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
-import { withoutPauses } from "../../core/util/idle-timeout.ts";
+import { withIdleTimeout } from "../../core/util/idle-timeout.ts";
 import { namesIn } from "../../core/util/missing-files.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { Condition } from "./file-rows.ts";
 import { PAUSE_MS } from "./form-receiver.ts";
 import { PartialFiles, tooLong } from "./partial-files.ts";
-import type { Purpose, UploadMetadata } from "./tus-protocol.ts";
+import type { UploadMetadata, UploadPurpose } from "./tus-protocol.ts";
 import type { LocalFile, Uploads } from "./uploads.ts";
 
 /** A row of the table `uploads`. */
@@ -25,7 +25,7 @@ interface UploadRow {
   size: number;
   fingerprint: string | null;
   metadata: string;
-  purpose: Purpose;
+  purpose: UploadPurpose;
   created_by: string;
   created_at: number;
   expires_at: number;
@@ -129,7 +129,7 @@ export class ResumableUploads {
       const current = present(row, length).offset;
       if (offset !== current) throw new GatewayError("CONFLICT", `The upload is at offset ${current}, not ${offset}. Continue from there.`);
       const paused = () => new GatewayError("INVALID_MESSAGE", `The body must not pause for more than ${PAUSE_MS / 1000} s.`);
-      const bytes = this.#renewing(tenantId, row, withoutPauses(body, PAUSE_MS, paused, interrupted));
+      const bytes = this.#renewing(tenantId, row, withIdleTimeout(body, PAUSE_MS, paused, interrupted));
       if (row.is_finished || length === row.size) await discard(bytes, row.size - offset, row.size);
       else await this.#partial.append(path, bytes, row.size);
       const received = await this.#partial.lengthOf(path);

@@ -22,14 +22,14 @@ const TUS_HEADERS = new Map([
 ]);
 
 /** Use of a file, which decides how long it stays: until no prompt is expected any more, until it is deleted, or for an import. */
-export type Purpose = "prompt" | "keep" | "import";
+export type UploadPurpose = "prompt" | "keep" | "import";
 
 /** Properties of a file that a client declares. */
 export interface UploadMetadata {
   readonly name: string;
   readonly mimeType: string | null;
   readonly fingerprint: string | null;
-  readonly purpose: Purpose;
+  readonly purpose: UploadPurpose;
   /** The header as it was sent. */
   readonly header: string;
 }

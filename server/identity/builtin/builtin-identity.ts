@@ -10,7 +10,7 @@ import { IssuerKeys } from "../people/auth/issuer-keys.ts";
 import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
 import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
 import { identityFolder } from "./identity-folder.ts";
-import { type Answers, OwnIdentity } from "./own-identity.ts";
+import { type IdentityAnswers, OwnIdentity } from "./own-identity.ts";
 
 export interface BuiltinIdentityOptions {
   readonly config: BuiltinIdentityConfig;
@@ -26,7 +26,7 @@ export interface BuiltinIdentityOptions {
 
 /** Dependencies that exist only after the verifier. */
 export interface IdentityStart {
-  readonly answers: Omit<Answers, "announce" | "count">;
+  readonly answers: Omit<IdentityAnswers, "announce" | "count">;
   readonly onEnded: (sessionId: string) => void;
 }
 
@@ -100,8 +100,8 @@ export class BuiltinIdentity implements TokenVerifier {
     gateways.subscribe<readonly string[]>(ENDED, (sessionIds) => {
       for (const sessionId of sessionIds) onEnded(sessionId);
     });
-    const announce: Answers["announce"] = ({ sessionIds }) => gateways.publish(ENDED, sessionIds).then(() => true);
-    const count: Answers["count"] = (counting) => gateways.count(counting);
+    const announce: IdentityAnswers["announce"] = ({ sessionIds }) => gateways.publish(ENDED, sessionIds).then(() => true);
+    const count: IdentityAnswers["count"] = (counting) => gateways.count(counting);
     const folder = identityFolder(filesDir);
     this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce, count }, onEnded, log });
   }

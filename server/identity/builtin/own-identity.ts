@@ -4,15 +4,17 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
-import type { Ask, FromIdentity, IdentitySettings, Questions, ToIdentity } from "../provider/protocol.ts";
+import type { FromIdentity, IdentityQuestion, IdentityQuestions, IdentitySettings, ToIdentity } from "../provider/protocol.ts";
 import { logIdentityLine } from "./identity-log.ts";
 
 /** Answers the questions of the identity process. */
-export type Answers = { readonly [Kind in keyof Questions]: (question: Questions[Kind]["question"]) => Promise<Questions[Kind]["answer"]> };
+export type IdentityAnswers = {
+  readonly [Kind in keyof IdentityQuestions]: (question: IdentityQuestions[Kind]["question"]) => Promise<IdentityQuestions[Kind]["answer"]>;
+};
 
 export interface OwnIdentityOptions
   extends Pick<IdentitySettings, "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks"> {
-  readonly answers: Answers;
+  readonly answers: IdentityAnswers;
   /** Called with each session that has ended. */
   readonly onEnded: (sessionId: string) => void;
   readonly log: Logger;
@@ -132,8 +134,8 @@ export class OwnIdentity {
     }
   }
 
-  #answer(ask: Ask): Promise<unknown> {
-    const answer = this.#options.answers[ask.type] as (question: Ask) => Promise<unknown>;
+  #answer(ask: IdentityQuestion): Promise<unknown> {
+    const answer = this.#options.answers[ask.type] as (question: IdentityQuestion) => Promise<unknown>;
     return answer(ask);
   }
 }

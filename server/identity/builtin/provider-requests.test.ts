@@ -3,11 +3,11 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
-import type { CompanyProvider } from "../provider/protocol.ts";
+import type { SsoProvider } from "../provider/protocol.ts";
 
 test("the identity process sends a provider's requests to permitted addresses only", async () => {
   const arrived: string[] = [];
-  const providerAt = async (address: string): Promise<CompanyProvider> => {
+  const providerAt = async (address: string): Promise<SsoProvider> => {
     const server = createServer((request, response) => {
       arrived.push(`${request.method} ${address}${request.url}`);
       response.writeHead(400).end("{}");

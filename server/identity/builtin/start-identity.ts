@@ -1,6 +1,6 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Invitations } from "../people/invitations/invitations.ts";
-import type { CompanyProviders } from "../people/providers/sso-providers.ts";
+import type { SsoProviders } from "../people/providers/sso-providers.ts";
 import type { SignedInPerson } from "../provider/protocol.ts";
 import type { BuiltinIdentity, IdentityStart } from "./builtin-identity.ts";
 import { Memberships, type MembershipsOptions } from "./memberships.ts";
@@ -12,7 +12,7 @@ export interface StartIdentityOptions extends MembershipsOptions {
   readonly invitations: Pick<Invitations, "isOpen" | "accept">;
   readonly operators: Pick<Operators, "isOpen" | "accept">;
   readonly storage: SignInJournalOptions["storage"];
-  readonly companies: Pick<CompanyProviders, "all" | "enter">;
+  readonly companies: Pick<SsoProviders, "all" | "enter">;
   /** Lets a person in without an invitation, if people may join so. */
   readonly admit: (person: SignedInPerson) => Promise<void>;
   /** Gives a member the address of their account. */

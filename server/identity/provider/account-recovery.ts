@@ -18,7 +18,7 @@ const BY_OPERATOR = [
  * Changes of an account whose password is reset by email. That confirms the address, unless the account has passkeys or codes: they may
  * belong to somebody who has created it in another's name.
  */
-const BY_MAIL = [
+const BY_EMAIL = [
   UNLOCK,
   `UPDATE "user" SET "emailVerified" = TRUE WHERE id = ? AND "twoFactorEnabled" IS NOT TRUE AND id NOT IN (SELECT "userId" FROM passkey)`,
 ];
@@ -88,14 +88,14 @@ export async function releaseAddress(accounts: Accounts, email: string): Promise
   const changes = [
     statement('UPDATE "user" SET email = ? WHERE id = ?', placeholder, userId),
     statement('DELETE FROM session WHERE "userId" = ?', userId),
-    endMailedResets(userId),
+    endEmailedResets(userId),
   ];
   await accounts.transact(changes, userId);
   return { userId, placeholder };
 }
 
 /** Returns the statement that invalidates the reset links that were sent to the address of an account. */
-export function endMailedResets(userId: string): Statement {
+export function endEmailedResets(userId: string): Statement {
   const sql = "DELETE FROM verification WHERE value = ? AND identifier LIKE ? AND identifier NOT LIKE ?";
   return statement(sql, userId, identifierOf("%"), identifierOf(`${PREFIX}%`));
 }
@@ -104,7 +104,7 @@ export function endMailedResets(userId: string): Statement {
  * Whether a link in an email may set the password of an account. Without a password, the company decides who signs in. And an address
  * that a provider has set must not give its administrator the password, which opens more than the company's tenant.
  */
-export async function mayResetByMail(accounts: Accounts, userId: string): Promise<boolean> {
+export async function mayResetByEmail(accounts: Accounts, userId: string): Promise<boolean> {
   const sql = `SELECT 1 FROM account WHERE "userId" = ? AND password IS NOT NULL AND "userId" NOT IN (SELECT user_id FROM unaccepted_address)`;
   return (await accounts.query(sql, userId)).length > 0;
 }
@@ -119,8 +119,8 @@ export async function prepareReset(accounts: Accounts, token: string, now: numbe
   const owner = 'SELECT value AS id FROM verification WHERE identifier = ? AND "expiresAt" > ?';
   const [found] = await accounts.query<{ id: string }>(owner, identifierOf(token), new Date(now).toISOString());
   const isByOperator = token.startsWith(PREFIX);
-  if (found === undefined || !(isByOperator || (await mayResetByMail(accounts, found.id)))) return false;
-  await accounts.transact((isByOperator ? BY_OPERATOR : BY_MAIL).map((sql) => statement(sql, found.id)));
+  if (found === undefined || !(isByOperator || (await mayResetByEmail(accounts, found.id)))) return false;
+  await accounts.transact((isByOperator ? BY_OPERATOR : BY_EMAIL).map((sql) => statement(sql, found.id)));
   return true;
 }
 

@@ -3,9 +3,9 @@ import { sso } from "@better-auth/sso";
 import { betterAuth, type GenericEndpointContext } from "better-auth";
 import { APIError, createAuthMiddleware, isAPIError } from "better-auth/api";
 import { deviceAuthorization, jwt, twoFactor } from "better-auth/plugins";
-import { mayResetByMail, prepareReset } from "./account-recovery.ts";
+import { mayResetByEmail, prepareReset } from "./account-recovery.ts";
 import type { IdentityDatabase } from "./database.ts";
-import { type Mail, mailBy, type SendMail } from "./email.ts";
+import { type Email, emailSender, type SendEmail } from "./email.ts";
 import { checkAddressConfirmed, checkSignIn, endpoints, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import { hasAllowedLength, MAX_PASSWORD_LENGTH, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
@@ -15,15 +15,15 @@ import type { RefreshTokens } from "./refresh-tokens.ts";
 import type { Secret } from "./secrets.ts";
 import type { SignInEvents } from "./sign-in-events.ts";
 import { signInRecorder } from "./sign-in-recorder.ts";
-import { allowUserResolution, CompanyAccounts } from "./sso-accounts.ts";
-import { type Companies, isCompanySignIn } from "./sso-registry.ts";
+import { allowUserResolution, SsoAccounts } from "./sso-accounts.ts";
+import { isSsoSignIn, type SsoRegistry } from "./sso-registry.ts";
 
 export interface AuthOptions {
   readonly settings: IdentitySettings;
   readonly secrets: Secret[];
   readonly database: IdentityDatabase;
   readonly refreshTokens: RefreshTokens;
-  readonly companies: Companies;
+  readonly companies: SsoRegistry;
   readonly events: SignInEvents;
   readonly limits: RateLimits;
   readonly gateway: GatewayLink;
@@ -51,8 +51,8 @@ const NEW_PASSWORD: Readonly<Record<string, string>> = {
 export function createAuth({ settings, secrets, database, refreshTokens, companies, events, limits, gateway, onProblem }: AuthOptions) {
   const { publicUrl, smtpUrl, mailFrom, isOpen } = settings;
   const url = new URL(`${publicUrl}${AUTH_PATH}`);
-  const send = smtpUrl === null ? null : inBackground(mailBy(smtpUrl, mailFrom), onProblem);
-  const companyAccounts = new CompanyAccounts(database.store, companies);
+  const send = smtpUrl === null ? null : inBackground(emailSender(smtpUrl, mailFrom), onProblem);
+  const ssoAccounts = new SsoAccounts(database.store, companies);
   const tokens = { issuer: url.href, audience: AUDIENCE, expirationTime: `${TOKEN_LIFETIME_S}s` };
   const signing = {
     disableSettingJwtHeader: true,
@@ -64,7 +64,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     baseURL: url.href,
     // Other paths must not accept requests of pages of a provider.
     trustedOrigins: async (request) => {
-      return [url.origin, ...(request !== undefined && isCompanySignIn(request) ? companies.trustedOrigins() : [])];
+      return [url.origin, ...(request !== undefined && isSsoSignIn(request) ? companies.trustedOrigins() : [])];
     },
     secrets,
     // Its transactions would stay open while a password is hashed or the gateway is asked. Statements of other requests would be part
@@ -110,7 +110,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     },
     user: {
       validateUserInfo: async ({ user, source }, context) => {
-        // `CompanyAccounts` has admitted the person.
+        // `SsoAccounts` has admitted the person.
         if (source.sso !== undefined) return undefined;
         return isOpen || (await mayJoin(gateway, context, String(user.email))) ? undefined : UNINVITED;
       },
@@ -127,7 +127,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
               send({
                 to: user.email,
                 subject: "Reset your password",
-                text: (await mayResetByMail(database.store, user.id))
+                text: (await mayResetByEmail(database.store, user.id))
                   ? `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nPasskeys and two-factor authentication stay as they are. If you did not ask for it, ignore this message.\n`
                   : `Your account uses single sign-on, and cannot get a password by email. Sign in at your company:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
               }),
@@ -148,7 +148,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
               }),
           },
         }),
-    // Nobody uses the tokens of a company's provider after the sign-in, and only `CompanyAccounts` links accounts.
+    // Nobody uses the tokens of a company's provider after the sign-in, and only `SsoAccounts` links accounts.
     account: { updateAccountOnSignIn: false, accountLinking: { enabled: false } },
     databaseHooks: {
       session: {
@@ -216,7 +216,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
       sso({
         defaultSSO: companies.forLibrary,
         domainVerification: { enabled: true },
-        resolveUser: (input) => companyAccounts.resolve(input),
+        resolveUser: (input) => ssoAccounts.resolve(input),
       }),
       endpoints({ gateway, database, refreshTokens, companies, signing }),
       // Behind the second factor, which withdraws sessions.
@@ -243,7 +243,7 @@ function providerOf(context: { readonly path?: string; readonly params?: unknown
 }
 
 /** Sends mail without waiting for its delivery: the time of an answer must not tell who has an account. */
-function inBackground(send: SendMail, onProblem: AuthOptions["onProblem"]): (mail: Mail) => void {
+function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (mail: Email) => void {
   return (mail) => {
     send(mail).catch((error: Error) => onProblem("error", `A mail could not be sent: ${error.message}`));
   };

@@ -1,6 +1,6 @@
 import { createTransport } from "nodemailer";
 
-export interface Mail {
+export interface Email {
   readonly to: string;
   readonly subject: string;
   readonly text: string;
@@ -10,13 +10,13 @@ export interface Mail {
   readonly messageId?: string;
 }
 
-export type SendMail = (mail: Mail) => Promise<void>;
+export type SendEmail = (mail: Email) => Promise<void>;
 
 /** Time limits of a delivery, in ms. */
 const TIMEOUTS = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 20_000 };
 
 /** Returns a function that sends mail by a mail server. */
-export function mailBy(smtpUrl: string, from: string): SendMail {
+export function emailSender(smtpUrl: string, from: string): SendEmail {
   const transport = createTransport({ url: smtpUrl, ...TIMEOUTS });
   return async ({ to, ...mail }) => {
     // As an object, because a string can hold several addresses.

@@ -5,16 +5,16 @@ import { z } from "zod";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { IdentityDatabase } from "./database.ts";
 import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
-import type { CompanyProvider, SignedInPerson } from "./protocol.ts";
+import type { SignedInPerson, SsoProvider } from "./protocol.ts";
 import { TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
-import type { Companies } from "./sso-registry.ts";
+import type { SsoRegistry } from "./sso-registry.ts";
 
 export interface EndpointsOptions {
   readonly gateway: GatewayLink;
   readonly database: IdentityDatabase;
   readonly refreshTokens: RefreshTokens;
-  readonly companies: Companies;
+  readonly companies: SsoRegistry;
   readonly signing: JwtOptions;
 }
 
@@ -142,7 +142,7 @@ export function endpoints({ gateway, database, refreshTokens, companies, signing
   } satisfies BetterAuthPlugin;
 }
 
-function shownProvider({ id, tenantId, company }: CompanyProvider) {
+function shownProvider({ id, tenantId, company }: SsoProvider) {
   return { id, tenantId, company };
 }
 
@@ -158,7 +158,7 @@ export async function mayJoin(gateway: GatewayLink, context: GenericEndpointCont
  *
  * @throws APIError 403
  */
-export async function checkSignIn(context: GenericEndpointContext, companies: Companies): Promise<void> {
+export async function checkSignIn(context: GenericEndpointContext, companies: SsoRegistry): Promise<void> {
   const { path, body } = context;
   if (NEEDS_OWN_SIGN_IN.test(path) && (await signedIn(context)).session.provider) throw ownSignInRequired();
   if (!NEEDS_RECENT_SIGN_IN.has(path)) return;

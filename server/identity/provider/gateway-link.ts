@@ -1,4 +1,4 @@
-import type { FromIdentity, Questions, ToIdentity } from "./protocol.ts";
+import type { FromIdentity, IdentityQuestions, ToIdentity } from "./protocol.ts";
 
 /** Time that the gateway has for an answer while somebody waits for it, in ms. */
 const ANSWER_MS = 2000;
@@ -13,7 +13,7 @@ export class NoAnswerError extends Error {
 /** The channel to the gateway. */
 export class GatewayLink {
   /** Called when sign-in providers have changed. */
-  onCompaniesChanged: () => void = () => undefined;
+  onSsoProvidersChanged: () => void = () => undefined;
   /** Called when a tenant is purged. */
   onErase: (tenantId: string, userIds: readonly string[]) => void = () => undefined;
   readonly #waiting = new Map<number, { resolve: (answer: unknown) => void; reject: (error: Error) => void }>();
@@ -24,7 +24,7 @@ export class GatewayLink {
     process.on("message", (message: ToIdentity) => {
       if (message.type === "answer") this.#waiting.get(message.id)?.resolve(message.answer);
       else if (message.type === "start" && message.databaseUrl !== null) this.#answerMs = CLUSTER_ANSWER_MS;
-      else if (message.type === "companies-changed") this.onCompaniesChanged();
+      else if (message.type === "companies-changed") this.onSsoProvidersChanged();
       else if (message.type === "erase") this.onErase(message.tenantId, message.userIds);
       else if (message.type === "no-answer") this.#waiting.get(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
     });
@@ -36,18 +36,18 @@ export class GatewayLink {
   }
 
   /** @throws NoAnswerError */
-  async ask<Kind extends keyof Questions>(
+  async ask<Kind extends keyof IdentityQuestions>(
     type: Kind,
-    question: Questions[Kind]["question"],
+    question: IdentityQuestions[Kind]["question"],
     answerMs = this.#answerMs,
-  ): Promise<Questions[Kind]["answer"]> {
+  ): Promise<IdentityQuestions[Kind]["answer"]> {
     const id = ++this.#lastId;
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     const timer = setTimeout(() => reject(new NoAnswerError(`The gateway did not answer within ${answerMs / 1000} s.`)), answerMs);
     this.#waiting.set(id, { resolve, reject });
     try {
       this.tell({ type, id, ...question } as FromIdentity);
-      return (await promise) as Questions[Kind]["answer"];
+      return (await promise) as IdentityQuestions[Kind]["answer"];
     } finally {
       clearTimeout(timer);
       this.#waiting.delete(id);

@@ -15,7 +15,7 @@ import { type CountShared, RateLimits } from "./rate-limits.ts";
 import { RefreshTokens } from "./refresh-tokens.ts";
 import { readSecrets, SECRETS_FILE } from "./secrets.ts";
 import { SignInEvents } from "./sign-in-events.ts";
-import { Companies, isCompanySignIn } from "./sso-registry.ts";
+import { isSsoSignIn, SsoRegistry } from "./sso-registry.ts";
 import type { AccountStore } from "./store/account-store.ts";
 import { DATABASE_FILE } from "./store/sqlite-accounts.ts";
 import { SqliteStore } from "./store/sqlite-store.ts";
@@ -74,7 +74,7 @@ async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boo
   const events = new SignInEvents(store, gateway, onError);
   // The library has no option for the requests that it sends to the providers of companies. Nothing else in this process uses `fetch`.
   globalThis.fetch = restrictedFetch(settings.providerNetworks);
-  const companies = new Companies(store, gateway, settings.providerNetworks);
+  const companies = new SsoRegistry(store, gateway, settings.providerNetworks);
   const countShared: CountShared = (counting) =>
     gateway.ask("count", counting).catch((error: unknown) => {
       onError(error);
@@ -102,7 +102,7 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
   const refreshCompanies = () => companies.refresh().then(report, onError);
   const handle = async (request: Request) => {
     // An operator may have confirmed or removed a mail domain.
-    if (isCompanySignIn(request)) await companies.refresh();
+    if (isSsoSignIn(request)) await companies.refresh();
     return limits.reported(() => auth.handler(request));
   };
   const ended = await database.recentlyEnded(Date.now());
@@ -111,7 +111,7 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
   server.on("error", onError);
   gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
-  gateway.onCompaniesChanged = refreshCompanies;
+  gateway.onSsoProvidersChanged = refreshCompanies;
   gateway.onErase = (tenantId, userIds) => {
     const erasing = companies
       .refresh()

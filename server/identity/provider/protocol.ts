@@ -1,4 +1,4 @@
-import type { Counting, WindowCount } from "../../core/util/gateways.ts";
+import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 
 /*
  * Messages between the gateway and its identity process, over the IPC channel of Node.js. The process knows who people are, the
@@ -27,7 +27,7 @@ export interface IdentitySettings {
 }
 
 /** A provider at which the people of a tenant's company sign in. */
-export interface CompanyProvider {
+export interface SsoProvider {
   /** Tenant and name, as in the redirect URL. */
   readonly id: string;
   readonly tenantId: string;
@@ -62,7 +62,7 @@ export interface SignedInPerson {
 }
 
 /** Questions that the process asks the gateway, with their answers. */
-export interface Questions {
+export interface IdentityQuestions {
   /** Whether an invitation is valid, and for an address unless that is null. */
   readonly "may-join": { readonly question: { readonly email: string | null; readonly invitation: string }; readonly answer: boolean };
   /** Adds a person to the tenant of an invitation. The answer is null if the invitation is not valid. */
@@ -80,11 +80,11 @@ export interface Questions {
   /** Tells the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
   readonly announce: { readonly question: { readonly sessionIds: readonly string[] }; readonly answer: true };
   /** Adds to the count of a rate limit for all gateways of a cluster. The answer is null if PostgreSQL does not answer. */
-  readonly count: { readonly question: Counting; readonly answer: WindowCount | null };
+  readonly count: { readonly question: CounterIncrement; readonly answer: WindowCount | null };
   /** The tenants of a person. */
   readonly tenants: { readonly question: SignedInPerson; readonly answer: readonly TenantOfPerson[] };
   /** The sign-in providers of all companies. */
-  readonly companies: { readonly question: object; readonly answer: CompanyProviders };
+  readonly companies: { readonly question: object; readonly answer: SsoProviders };
 }
 
 /** A change of the ways in which a person signs in. */
@@ -104,8 +104,8 @@ export interface SignInEvent {
   readonly time: number;
 }
 
-export interface CompanyProviders {
-  readonly providers: readonly CompanyProvider[];
+export interface SsoProviders {
+  readonly providers: readonly SsoProvider[];
   /** Tenants whose providers could not be read. */
   readonly unreadable: readonly string[];
   /** IDs of the providers that the sign-in page offers to everybody. */
@@ -117,13 +117,13 @@ export interface TenantOfPerson {
   readonly role: string;
 }
 
-export type Ask = {
-  [Kind in keyof Questions]: { readonly type: Kind; readonly id: number } & Questions[Kind]["question"];
-}[keyof Questions];
+export type IdentityQuestion = {
+  [Kind in keyof IdentityQuestions]: { readonly type: Kind; readonly id: number } & IdentityQuestions[Kind]["question"];
+}[keyof IdentityQuestions];
 
 /** Messages of the process. */
 export type FromIdentity =
-  | Ask
+  | IdentityQuestion
   /** The process listens. `ended` are the sessions that ended recently, which a restarted gateway does not know. */
   | { readonly type: "ready"; readonly port: number; readonly ended: readonly string[] }
   /** Sessions ended. Their tokens must not be accepted any more. */

@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { Counting, WindowCount } from "../../core/util/gateways.ts";
+import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 
 /** See `Gateways.count`. Never rejects. */
-export type CountShared = (counting: Counting) => Promise<WindowCount | null>;
+export type CountShared = (counting: CounterIncrement) => Promise<WindowCount | null>;
 
 /** Requests that an address may send to an endpoint. */
 interface Rule {

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import type { SSOUserResolution, SSOUserResolutionInput } from "@better-auth/sso";
 import type { BetterAuthPlugin } from "better-auth";
-import { endMailedResets } from "./account-recovery.ts";
-import { type CompanySignIn, followsAddress, LINK_ERRORS, type Link, type LinkedAccount, linkError, readVerified } from "./sso-links.ts";
-import type { Companies } from "./sso-registry.ts";
+import { endEmailedResets } from "./account-recovery.ts";
+import { followsAddress, LINK_ERRORS, type Link, type LinkedAccount, linkError, readVerified, type SsoSignIn } from "./sso-links.ts";
+import type { SsoRegistry } from "./sso-registry.ts";
 import { type Accounts, type Statement, statement } from "./store/account-store.ts";
 
 /** Links of all accounts, also to providers that are gone. */
@@ -15,7 +15,7 @@ const LINKS = `(
 const FOREIGN_ADDRESS = "The provider may only sign in people whose mail domain was confirmed for its tenant.";
 
 /**
- * Lets the library call `CompanyAccounts.resolve`, which it does only with a database that has transactions. Its own are turned off, and
+ * Lets the library call `SsoAccounts.resolve`, which it does only with a database that has transactions. Its own are turned off, and
  * `resolve` needs none of them: each of its changes is atomic, and is complete without the session that follows.
  */
 export const allowUserResolution = {
@@ -26,11 +26,11 @@ export const allowUserResolution = {
 } satisfies BetterAuthPlugin;
 
 /** Finds, links and creates the accounts of people who sign in at their company. */
-export class CompanyAccounts {
+export class SsoAccounts {
   readonly #accounts: Accounts;
-  readonly #companies: Pick<Companies, "admits">;
+  readonly #companies: Pick<SsoRegistry, "admits">;
 
-  constructor(accounts: Accounts, companies: Pick<Companies, "admits">) {
+  constructor(accounts: Accounts, companies: Pick<SsoRegistry, "admits">) {
     this.#accounts = accounts;
     this.#companies = companies;
   }
@@ -47,7 +47,7 @@ export class CompanyAccounts {
   }
 
   /** Returns null if a concurrent sign-in has created or linked the account first. */
-  async #attempt(signIn: CompanySignIn, name: string): Promise<SSOUserResolution | null> {
+  async #attempt(signIn: SsoSignIn, name: string): Promise<SSOUserResolution | null> {
     const { provider, issuer, sub, email } = signIn;
     const bySubject = `(SELECT user_id FROM ${LINKS} WHERE issuer = ? AND sub = ? ORDER BY coalesce(provider = ?, FALSE) DESC, user_id LIMIT 1)`;
     const known = await this.#find(`id = ${bySubject}`, issuer, sub, provider);
@@ -74,7 +74,7 @@ export class CompanyAccounts {
     return { id: user.id, email: user.email, isConfirmed: user.confirmed === 1, links };
   }
 
-  async #create(signIn: CompanySignIn, name: string): Promise<SSOUserResolution | null> {
+  async #create(signIn: SsoSignIn, name: string): Promise<SSOUserResolution | null> {
     const [id, time] = [randomUUID(), new Date().toISOString()];
     const sql = `INSERT INTO "user" (id, name, email, "emailVerified", "twoFactorEnabled", "createdAt", "updatedAt")
       VALUES (?, ?, ?, ${confirmation(signIn)}, FALSE, ?, ?) ON CONFLICT DO NOTHING`;
@@ -83,7 +83,7 @@ export class CompanyAccounts {
   }
 
   /** Links the account of a known subject to this provider, too, and follows its address. */
-  async #update(signIn: CompanySignIn, account: LinkedAccount): Promise<void> {
+  async #update(signIn: SsoSignIn, account: LinkedAccount): Promise<void> {
     const { provider, sub, email, isVerified } = signIn;
     const { id } = account;
     if (!account.links.some((link) => link.provider === provider && link.sub === sub)) {
@@ -95,7 +95,7 @@ export class CompanyAccounts {
       const unaccepted = `INSERT INTO unaccepted_address SELECT "userId" FROM account WHERE "userId" = ? AND password IS NOT NULL
         ON CONFLICT DO NOTHING`;
       const change = { sql, params: [email, new Date().toISOString(), id, email], isCondition: true };
-      await this.#accounts.transact([change, statement(unaccepted, id), endMailedResets(id)], email);
+      await this.#accounts.transact([change, statement(unaccepted, id), endEmailedResets(id)], email);
     } else if (isVerified === true && !account.isConfirmed) {
       await this.#accounts.run('UPDATE "user" SET "emailVerified" = TRUE WHERE id = ? AND email = ?', id, email);
     }
@@ -107,12 +107,12 @@ function opening(userId: string): SSOUserResolution {
 }
 
 /** Returns SQL for whether an address is confirmed. If the provider reports nothing, the confirmed mail domain is sufficient. */
-function confirmation({ isVerified }: CompanySignIn): string {
+function confirmation({ isVerified }: SsoSignIn): string {
   return isVerified === false ? "FALSE" : "TRUE";
 }
 
 /** Returns the statement that links an account, if the subject has no link at this provider and a further condition holds. */
-function linking({ provider, sub }: CompanySignIn, userId: string, condition = "TRUE", ...params: string[]): Statement {
+function linking({ provider, sub }: SsoSignIn, userId: string, condition = "TRUE", ...params: string[]): Statement {
   const time = new Date().toISOString();
   const sql = `INSERT INTO account (id, "providerId", "accountId", "userId", "createdAt", "updatedAt") SELECT ?, ?, ?, ?, ?, ?
     WHERE NOT EXISTS (SELECT 1 FROM account WHERE "providerId" = ? AND "accountId" = ?) AND ${condition}`;

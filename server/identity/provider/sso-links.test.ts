@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type CompanySignIn, followsAddress, type Link, linkError, readVerified } from "./sso-links.ts";
+import { followsAddress, type Link, linkError, readVerified, type SsoSignIn } from "./sso-links.ts";
 
 const email = "mia@acme.example";
-const SIGN_IN: CompanySignIn = { provider: "main.acme", issuer: "https://acme.example", sub: "7", email, isVerified: true };
+const SIGN_IN: SsoSignIn = { provider: "main.acme", issuer: "https://acme.example", sub: "7", email, isVerified: true };
 const LINK: Link = { provider: "main.acme", issuer: "https://acme.example", sub: "7" };
 const FORMER: Link = { provider: null, issuer: "https://old.acme.example", sub: "7" };
 

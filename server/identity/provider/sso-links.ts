@@ -21,7 +21,7 @@ export interface LinkedAccount {
 }
 
 /** A completed sign-in at a provider. */
-export interface CompanySignIn extends Subject {
+export interface SsoSignIn extends Subject {
   readonly provider: string;
   /** In lower case. */
   readonly email: string;
@@ -52,7 +52,7 @@ export function readVerified(email: string, sources: readonly ProviderClaims[]):
 }
 
 /** Returns why an unknown subject cannot be linked to the account that has its address; null if it can. */
-export function linkError({ sub, isVerified }: CompanySignIn, { links, isConfirmed }: LinkedAccount): keyof typeof LINK_ERRORS | null {
+export function linkError({ sub, isVerified }: SsoSignIn, { links, isConfirmed }: LinkedAccount): keyof typeof LINK_ERRORS | null {
   // A provider that has moved to another URL is another issuer with the same users.
   if (links.some((link) => link.provider !== null || link.sub !== sub)) return "ADDRESS_TAKEN";
   if (isVerified !== true) return "ADDRESS_UNVERIFIED";
@@ -60,7 +60,7 @@ export function linkError({ sub, isVerified }: CompanySignIn, { links, isConfirm
 }
 
 /** Whether the account of a known subject takes the address of the sign-in, provided that no other account has it. */
-export function followsAddress({ provider, sub, email, isVerified }: CompanySignIn, account: LinkedAccount): boolean {
+export function followsAddress({ provider, sub, email, isVerified }: SsoSignIn, account: LinkedAccount): boolean {
   // Earlier versions linked by address alone, so the account may have two users, of whom one is not its owner.
   const isShared = account.links.some((link) => link.provider === provider && link.sub !== sub);
   return email !== account.email && !isShared && (isVerified !== false || !account.isConfirmed);

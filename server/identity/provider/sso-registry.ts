@@ -1,10 +1,10 @@
 import type { SSOOptions } from "@better-auth/sso";
 import type { GatewayLink } from "./gateway-link.ts";
-import type { CompanyProvider } from "./protocol.ts";
+import type { SsoProvider } from "./protocol.ts";
 import { type Accounts, statement } from "./store/account-store.ts";
 
 /** A row of the table `company`. */
-interface Company {
+interface KnownProvider {
   readonly provider: string;
   readonly issuer: string;
 }
@@ -12,19 +12,19 @@ interface Company {
 type LibraryProvider = NonNullable<SSOOptions["defaultSSO"]>[number];
 
 /** Whether a request begins or completes a sign-in at a company's provider. */
-export function isCompanySignIn({ url }: Request): boolean {
+export function isSsoSignIn({ url }: Request): boolean {
   return /\/(sign-in\/sso|sso\/callback\/[^/]+)$/.test(new URL(url).pathname);
 }
 
 /** Sign-in providers of companies. The gateway has them; the library reads them from `forLibrary` with each request. */
-export class Companies {
+export class SsoRegistry {
   /** Changed in place. */
   readonly forLibrary: LibraryProvider[] = [];
   readonly #accounts: Accounts;
   readonly #gateway: GatewayLink;
   /** Private networks in which providers may be. */
   readonly #networks: readonly string[];
-  readonly #providers = new Map<string, CompanyProvider>();
+  readonly #providers = new Map<string, SsoProvider>();
 
   constructor(accounts: Accounts, gateway: GatewayLink, networks: readonly string[]) {
     this.#accounts = accounts;
@@ -40,7 +40,7 @@ export class Companies {
    */
   async refresh(): Promise<void> {
     // Read first: the process of another gateway may add a provider that is newer than the answer.
-    const known = await this.#accounts.query<Company>("SELECT provider, issuer FROM company");
+    const known = await this.#accounts.query<KnownProvider>("SELECT provider, issuer FROM company");
     const { providers, unreadable } = await this.#gateway.ask("companies", {});
     this.#providers.clear();
     for (const provider of providers) this.#providers.set(provider.id, provider);
@@ -48,7 +48,7 @@ export class Companies {
     await this.#forgetOthers(known, providers, unreadable);
   }
 
-  find(id: string): CompanyProvider | undefined {
+  find(id: string): SsoProvider | undefined {
     return this.#providers.get(id);
   }
 
@@ -59,7 +59,7 @@ export class Companies {
   }
 
   /** Returns the providers that a person has signed in with. */
-  async ofPerson(userId: string): Promise<CompanyProvider[]> {
+  async ofPerson(userId: string): Promise<SsoProvider[]> {
     const sql = 'SELECT "providerId" AS id FROM account WHERE "userId" = ? ORDER BY "createdAt"';
     return (await this.#accounts.query<{ id: string }>(sql, userId)).flatMap(({ id }) => this.find(id) ?? []);
   }
@@ -89,7 +89,7 @@ export class Companies {
     return [...new Set(urls.map((url) => new URL(url).origin))];
   }
 
-  async #forgetOthers(known: readonly Company[], providers: readonly CompanyProvider[], unreadable: readonly string[]): Promise<void> {
+  async #forgetOthers(known: readonly KnownProvider[], providers: readonly SsoProvider[], unreadable: readonly string[]): Promise<void> {
     const issuers = new Map(providers.map(({ id, issuer }) => [id, issuer]));
     for (const { provider, issuer } of known) {
       const tenantId = provider.slice(0, provider.lastIndexOf("."));
@@ -114,7 +114,7 @@ export class Companies {
 }
 
 /** A provider without its secret keeps its sessions and links, but nobody can sign in there. */
-function toLibrary({ id, issuer, clientId, clientSecret, endpoints, domains }: CompanyProvider): LibraryProvider[] {
+function toLibrary({ id, issuer, clientId, clientSecret, endpoints, domains }: SsoProvider): LibraryProvider[] {
   if (clientSecret === null) return [];
   const oidcConfig = {
     issuer,

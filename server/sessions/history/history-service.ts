@@ -10,7 +10,7 @@ import {
   type Query,
   readHistoryAfter,
   readHistoryBefore,
-  readTakenBack,
+  readRewound,
   readTurnEnd,
   readTurnStartAt,
   type TurnEnd,
@@ -58,8 +58,8 @@ export class HistoryService implements HistoryHandlers<Call> {
   }
 
   /** Returns the parts of the log that belong to turns that were taken back. */
-  async takenBack(session: SessionRef): Promise<LogRange[]> {
-    return session.log.committedSeq === 0 ? [] : readTakenBack(await this.#upToDate(session));
+  async rewound(session: SessionRef): Promise<LogRange[]> {
+    return session.log.committedSeq === 0 ? [] : readRewound(await this.#upToDate(session));
   }
 
   /** Returns the first messages after an event, in chronological order, at most `limit`. */

@@ -88,7 +88,7 @@ export async function countMessagesBefore(query: Query, beforeSeq: number): Prom
 }
 
 /** Returns the parts of the log that belong to turns that were taken back. Reads the whole log. */
-export function readTakenBack(query: Query): Promise<LogRange[]> {
+export function readRewound(query: Query): Promise<LogRange[]> {
   return query<LogRange>("SELECT json ->> '$.afterSeq' AS afterSeq, seq AS untilSeq FROM events WHERE type = 'session_rewound'", []);
 }
 

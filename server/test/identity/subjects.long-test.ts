@@ -18,18 +18,18 @@ async function startCompany() {
   const gateway = await IdentityGateway.start({ SIGN_IN_PROVIDER_NETWORKS: "127.0.0.1", SMTP_URL: mail.url });
   const { url } = gateway;
   /** Waits for the next email, and returns its text and the token of its link. */
-  const nextMail = async () => {
+  const nextEmail = async () => {
     await until("an email has arrived", () => mail.messages.length > 0);
     const text = mail.messages.shift()?.replace(/=\r?\n/g, "") ?? "";
     return { text, token: /#([\w.-]+)/.exec(text)?.[1] };
   };
   const requestReset = async (email: string) => {
     expect((await new Person(url).auth("request-password-reset", { email })).status).toBe(200);
-    return nextMail();
+    return nextEmail();
   };
   const ada = new Person(url);
   await ada.join(gateway.ownerToken, ADA);
-  await ada.auth(`verify-email?token=${(await nextMail()).token}`);
+  await ada.auth(`verify-email?token=${(await nextEmail()).token}`);
   const api = apiOf(url, await ada.token());
   await operator(gateway, "domains", "confirm", "acme.example");
   const redirectUrls = ["main", "globex"].map((tenantId) => `${url}/auth/sso/callback/${tenantId}.acme`);

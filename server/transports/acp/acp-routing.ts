@@ -9,7 +9,7 @@ export interface AcpRouting {
   /**
    * Handles a request.
    *
-   * @param here handles it on this gateway; may throw `Elsewhere`
+   * @param here handles it on this gateway; may throw `OwnedElsewhereError`
    * @returns the result of `here`; null if another gateway answers
    */
   call(request: RpcRequest, here: () => Promise<string>): Promise<string | null>;

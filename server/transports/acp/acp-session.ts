@@ -123,7 +123,7 @@ export class AcpSession implements Subscriber {
     broadcaster.joinLog(session.record.id, this);
     await session.log.whenCommitted(snapshot.lastSeq);
     await this.#readRunningTurn(updates, plan.afterSeq);
-    this.#omitted = isLoad ? await this.#options.history.takenBack(session) : [];
+    this.#omitted = isLoad ? await this.#options.history.rewound(session) : [];
     await replay.run(snapshot.lastSeq);
     this.#assertOpen();
     return { resume: plan.resume, epoch: snapshot.epoch, lastSeq: Math.max(snapshot.lastSeq, this.#position) };

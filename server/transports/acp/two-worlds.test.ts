@@ -13,7 +13,7 @@ const MAY_I = {
 const NEVER = () => new Promise<never>(() => undefined);
 
 const isPermission = (frame: unknown) => (frame as { method?: string }).method === methods.client.session.requestPermission;
-const isTakenBack = (frame: unknown) => (frame as { method?: string }).method === "$/cancel_request";
+const isCancellation = (frame: unknown) => (frame as { method?: string }).method === "$/cancel_request";
 
 test("a turn that an editor runs streams to whoever has joined its session on /ws", async () => {
   const { agents, gateway, editor, sessionId } = await scriptedSession();
@@ -54,7 +54,7 @@ test("whoever answers a permission first has answered: /ws before the editor", a
   const { requestId } = await watcher.next("permission_requested");
   await watcher.request({ type: "answer_question", sessionId, requestId, optionId: "n" }, "ack");
   expect(await permission).toMatchObject({ optionId: "n" });
-  await editor.frame(isTakenBack);
+  await editor.frame(isCancellation);
   turn.complete();
   await answered;
 });
@@ -67,7 +67,7 @@ test("whoever answers a permission first has answered: one of two editors, and t
   const turn = await agents.next();
   expect(await turn.output.requestPermission(MAY_I)).toMatchObject({ optionId: "y" });
   await slow.frame(isPermission);
-  await slow.frame(isTakenBack);
+  await slow.frame(isCancellation);
   turn.complete();
   await answered;
 });

@@ -8,7 +8,7 @@ import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import { Elsewhere } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { unlessDeleted } from "../../sessions/session-not-found.ts";
@@ -45,7 +45,7 @@ export interface MessageConnection extends Subscriber {
 /** Decides which gateway of a cluster handles a message. */
 export interface MessageRouter<Connection> {
   /**
-   * @param handle handles the message on this gateway, and returns its outcome; may throw `Elsewhere`
+   * @param handle handles the message on this gateway, and returns its outcome; may throw `OwnedElsewhereError`
    * @returns the outcome, once the message has been answered
    * @throws GatewayError that has not been sent yet
    */
@@ -112,7 +112,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       });
   }
 
-  /** @throws Elsewhere if there is a router */
+  /** @throws OwnedElsewhereError if there is a router */
   async #handle(connection: Connection, rateLimit: RateLimitResult, { row, message }: DecodedMessage): Promise<string> {
     const log = () => this.#logFor(connection, message);
     try {
@@ -141,7 +141,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       }
       return "ok";
     } catch (error) {
-      if (error instanceof Elsewhere && this.#options.router !== undefined) throw error;
+      if (error instanceof OwnedElsewhereError && this.#options.router !== undefined) throw error;
       const refusal = toGatewayError(error, log);
       const { membership, address, clientId } = connection;
       if (refusal.code === "FORBIDDEN" && membership !== null) {

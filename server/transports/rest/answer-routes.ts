@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ANSWER_POLICY, type AnswerPage, answerPage } from "../../features/notifications/requests/answer-page.ts";
-import type { Answers, LinkedRequest } from "../../features/notifications/requests/answers.ts";
+import type { LinkedRequest, RequestAnswers } from "../../features/notifications/requests/answers.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 
 /** Maximum size of a form in bytes. */
@@ -14,7 +14,7 @@ interface AnswerRoute {
 }
 
 /** Serves the links by which people answer an agent without signing in. The token in the link says who they are. */
-export function addAnswerRoutes(app: FastifyInstance, answers: Answers, proxies: ReverseProxies): void {
+export function addAnswerRoutes(app: FastifyInstance, answers: RequestAnswers, proxies: ReverseProxies): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/x-www-form-urlencoded", { parseAs: "string", bodyLimit: FORM_BYTES }, (_request, body, done) =>
     done(null, new URLSearchParams(body as string)),

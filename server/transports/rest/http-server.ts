@@ -10,7 +10,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { Span, Tracing } from "../../core/observability/tracing.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Answers } from "../../features/notifications/requests/answers.ts";
+import type { RequestAnswers } from "../../features/notifications/requests/answers.ts";
 import { applyTus } from "../../files/uploads/tus-protocol.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
@@ -56,7 +56,7 @@ export interface HttpServerOptions {
   /** Services that send requests to the gateway. */
   hooks: HookReceivers;
   /** Answers to agents by links. */
-  answers: Answers;
+  answers: RequestAnswers;
   log: Logger;
   tracing: Tracing;
   onUpgrade: (request: IncomingMessage, socket: Socket, head: Buffer) => void;

@@ -50,7 +50,7 @@ export interface HttpRequest {
 export type HttpReply = (Answer & { stream?: undefined }) | { status: number; headers: Record<string, string>; stream: ByteStream };
 
 /** A handled request. Call `replied` once the response is sent. */
-export interface Handled {
+export interface HandledRequest {
   reply: HttpReply;
   replied: () => void;
 }
@@ -119,7 +119,7 @@ export class OperationPipeline {
    *
    * @throws GatewayError
    */
-  async handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
+  async handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<HandledRequest> {
     try {
       const running = this.#run(row, request, membership, log);
       return await (membership === null || row.forOperators ? running : this.#options.gate.track(membership.tenantId, running));
@@ -132,7 +132,7 @@ export class OperationPipeline {
     }
   }
 
-  async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<Handled> {
+  async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<HandledRequest> {
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
     const { closed, end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;

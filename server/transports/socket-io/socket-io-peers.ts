@@ -19,7 +19,7 @@ export interface SocketIoPeers {
   forwardRequest(request: IncomingMessage, response: ServerResponse, address: string): Promise<boolean>;
   forwardUpgrade(request: IncomingMessage, socket: TcpSocket, head: Buffer, address: string): Promise<boolean>;
   /**
-   * Returns the result of a function, or connects the client to the gateway that its `Elsewhere` names.
+   * Returns the result of a function, or connects the client to the gateway that its `OwnedElsewhereError` names.
    *
    * @throws ConnectionTaken
    * @throws GatewayError OWNER_UNAVAILABLE

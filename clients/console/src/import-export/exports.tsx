@@ -4,7 +4,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { bytes, clockTime, dateOf } from "../texts/format.ts";
-import { movingText as text } from "../texts/import-export.ts";
+import { importExportText as text } from "../texts/import-export.ts";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { download } from "../uploads/download.ts";

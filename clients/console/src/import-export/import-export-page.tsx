@@ -5,7 +5,7 @@ import { Exports } from "./exports.tsx";
 import { Imports } from "./imports.tsx";
 
 /** Exports into archives, and imports of archives and of conversations from other products. */
-export function MovingPage(): JSX.Element {
+export function ImportExportPage(): JSX.Element {
   return (
     <SettingsFrame>
       {identity.value !== null && <Exports />}

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Import, ImportReport } from "../../../typescript/src/index.ts";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";
-import { movingText as text } from "../texts/import-export.ts";
+import { importExportText as text } from "../texts/import-export.ts";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";

@@ -5,7 +5,7 @@ import { isOpen, positionOf, summaryOf } from "../../../typescript/src/view/tran
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../texts/format.ts";
-import { movingText as text } from "../texts/import-export.ts";
+import { importExportText as text } from "../texts/import-export.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Dot } from "../ui/status.tsx";
 

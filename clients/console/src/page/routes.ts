@@ -12,7 +12,7 @@ const ADDRESSES = {
   uploads: "settings/files",
   keys: "settings/keys",
   integrations: "settings/integrations",
-  moving: "settings/export",
+  importExport: "settings/export",
   webhooks: "settings/webhooks",
   tenants: "settings/tenants",
   gateways: "settings/gateways",

@@ -18,7 +18,7 @@ export function routeAbout(subject: string): Route | null {
       return { page: "uploads" };
     case "exports":
     case "imports":
-      return { page: "moving" };
+      return { page: "importExport" };
     case "webhooks":
       return { page: "webhooks" };
     case "billing":

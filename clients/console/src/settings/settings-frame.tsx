@@ -30,7 +30,7 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
     { page: "integrations", name: text.integrations, isShown: may("config:read") },
     { page: "jobs", name: text.jobs, isShown: may("automation:read") },
     { page: "webhooks", name: text.webhooks, isShown: may("integration:manage") },
-    { page: "moving", name: text.moving, isShown: may("session:read") },
+    { page: "importExport", name: text.importExport, isShown: may("session:read") },
     { page: "audit", name: text.audit, isShown: may("audit:read") },
     { page: "tenants", name: text.tenants, isShown: isOperator },
     { page: "gateways", name: text.gateways, isShown: isOperator },

@@ -242,7 +242,7 @@ export const text = {
   apiKeys: "API keys",
   integrations: "Integrations",
   filesPage: "Files",
-  moving: "Export and import",
+  importExport: "Export and import",
   webhooks: "Webhooks",
   tenants: "Tenants",
   gateways: "Gateways",

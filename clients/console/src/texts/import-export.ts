@@ -1,5 +1,5 @@
 /** Texts of the page with exports and imports, which are loaded when it is opened. */
-export const movingText = {
+export const importExportText = {
   export: "Export",
   exportWhy: "An archive takes your work to another gateway, or keeps it elsewhere. The values of credentials are not in it.",
   tenantWhy: "Sessions with their files, projects, uploads, skills, automations, settings, roles and rooms.",

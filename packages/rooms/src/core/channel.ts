@@ -9,7 +9,7 @@ import type { ErrorHandler } from "./hook-runner.ts";
 import type { Membership } from "./membership.ts";
 import { RecentEvents } from "./recent-events.ts";
 import type { RemovedEvents, RoomStorage } from "./storage.ts";
-import { type PublicationClock, Trail } from "./trail.ts";
+import { PositionIndex, type PublicationClock } from "./trail.ts";
 import type { EventRun, EventSpan } from "./wire.ts";
 
 /** The opened log of a room, with what the process knows about it. */
@@ -17,7 +17,7 @@ export interface OpenLog {
   readonly log: Log;
   readonly epoch: string;
   readonly recent: RecentEvents;
-  readonly trail: Trail;
+  readonly trail: PositionIndex;
   removed: RemovedEvents;
 }
 
@@ -157,7 +157,7 @@ export class Channel implements LogSubscriber {
     const { storage, deletion } = this.#options;
     if (deletion !== undefined) await deletion;
     const { log, epoch, removed, recent } = await storage.open(this.logId, this.roomId);
-    this.#open = { log, epoch, removed, recent: new RecentEvents(recent), trail: new Trail(log.committedSeq) };
+    this.#open = { log, epoch, removed, recent: new RecentEvents(recent), trail: new PositionIndex(log.committedSeq) };
     storage.broadcaster.joinLog(this.logId, this);
     return this.#open;
   }

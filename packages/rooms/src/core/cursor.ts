@@ -24,7 +24,7 @@ export interface SuspendedRoom {
 }
 
 /** Progress of a client that keeps one cursor for all rooms. */
-export interface Received {
+export interface CursorProgress {
   /** Last events of the rooms that the cursor names, by epoch. */
   readonly seqs: ReadonlyMap<string, number>;
   /** Of other rooms, the client has everything that was published up to this position; null if that is unknown. */
@@ -50,7 +50,7 @@ export function cursorAt(position: number, events: Iterable<string> = []): strin
  *
  * @param opened finds the log with an epoch
  */
-export function readCursor(cursor: string, opened: (epoch: string) => OpenLog | undefined): Received | null {
+export function readCursor(cursor: string, opened: (epoch: string) => OpenLog | undefined): CursorProgress | null {
   if (cursor === NO_CURSOR) return null;
   if (cursor.startsWith(POSITION)) {
     const [position, ...events] = cursor.slice(1).split(" ");
@@ -67,7 +67,11 @@ function readEventCursor(cursor: string): [epoch: string, seq: number] {
 }
 
 /** Returns the event after which a client continues in a room. */
-export function continueAfter({ fromSeq, liveSince }: SuspendedRoom, received: Received | null, { epoch, trail, log }: OpenLog): number {
+export function continueAfter(
+  { fromSeq, liveSince }: SuspendedRoom,
+  received: CursorProgress | null,
+  { epoch, trail, log }: OpenLog,
+): number {
   if (received === null) return fromSeq;
   const { position, seqs } = received;
   const seq = seqs.get(epoch);

@@ -3,7 +3,7 @@ import { Topics } from "../../../event-log/topics.ts";
 import { notify } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
 import { Client, type RoomUser } from "./client.ts";
-import { type Received, readCursor } from "./cursor.ts";
+import { type CursorProgress, readCursor } from "./cursor.ts";
 import { checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
 import type { Triggered } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
@@ -274,7 +274,7 @@ export class Rooms {
   }
 
   /** Reads the cursor of a client. For the core. */
-  received(cursor: string): Received | null {
+  received(cursor: string): CursorProgress | null {
     return readCursor(cursor, (epoch) => this.#openLogs().find((log) => log.epoch === epoch));
   }
 

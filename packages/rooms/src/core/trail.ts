@@ -12,7 +12,7 @@ export interface PublicationClock {
  * Positions of a room's events among those of all rooms. Clients that keep one cursor for all rooms continue each of them from the event
  * that they have received last in any.
  */
-export class Trail {
+export class PositionIndex {
   /** Last event before the first run. */
   #base: number;
   readonly #positions: number[] = [];

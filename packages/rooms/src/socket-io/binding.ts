@@ -6,7 +6,7 @@ import { NO_CURSOR } from "../core/cursor.ts";
 import { HOOK_MS } from "../core/limits.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
 import { EXTENSIONS } from "../protocol.ts";
-import { type Arrival, Connection } from "./connection.ts";
+import { Connection, type IncomingClient } from "./connection.ts";
 import { ConnectionRejected, ConnectionTaken, type SocketIoHost } from "./host.ts";
 import { RoomAnnouncer } from "./room-announcer.ts";
 import { Sessions } from "./sessions.ts";
@@ -32,7 +32,7 @@ export class SocketIoBinding {
   readonly #host: SocketIoHost;
   readonly #sessions = new Sessions();
   readonly #announcer = new RoomAnnouncer();
-  readonly #arrivals = new WeakMap<Socket, Arrival>();
+  readonly #arrivals = new WeakMap<Socket, IncomingClient>();
   /** Connections of Engine.IO whose client is being authenticated, or was rejected. */
   readonly #attempts = new WeakSet<object>();
   /** Whether the application has namespaces of its own, which may use a connection after the rooms have left it. */
@@ -69,7 +69,7 @@ export class SocketIoBinding {
       else void Promise.allSettled([checking]).then(() => end(connection, reason));
     }
     this.io.on("connection", (socket) => {
-      const arrival = this.#arrivals.get(socket) as Arrival;
+      const arrival = this.#arrivals.get(socket) as IncomingClient;
       const connection = new Connection(socket, arrival, host);
       connections.set(socket, connection);
       socket.onAny(onEvent).on("disconnect", onDisconnect);
@@ -137,7 +137,7 @@ export class SocketIoBinding {
     }
   }
 
-  #open(connection: Connection, { sessionId, cursor }: Arrival): void {
+  #open(connection: Connection, { sessionId, cursor }: IncomingClient): void {
     const { socket, admission } = connection;
     this.#arrivals.delete(socket);
     this.#attempts.delete(socket.conn);

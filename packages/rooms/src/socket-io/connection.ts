@@ -9,7 +9,7 @@ import type { Transport, Wire } from "../core/wire.ts";
 import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
 import { CatchUp } from "./catch-up.ts";
 import { type Admission, failureOf, type SocketIoHost } from "./host.ts";
-import { Outlet } from "./outlet.ts";
+import { PacketWriter } from "./outlet.ts";
 import { EXTENDED_WIRE, messageOf, numberedMessageOf, PLAIN_WIRE } from "./packets.ts";
 import { RequestQueue } from "./request-queue.ts";
 import { isPayload, MalformedRequest, type Payload, REQUESTS, type RequestKind } from "./requests.ts";
@@ -22,7 +22,7 @@ const CLOSE_MS = 2000;
 type Acknowledge = (acknowledgement: Acknowledgement) => void;
 
 /** An authenticated client that is about to connect. */
-export interface Arrival {
+export interface IncomingClient {
   readonly admission: Admission;
   /** Secret with which the client resumes the connection. */
   readonly sessionId: string;
@@ -43,20 +43,20 @@ export class Connection implements Transport {
   /** The host's check of the latest request, if that is asynchronous. For the binding. */
   declare checking?: Promise<void>;
   readonly #host: SocketIoHost;
-  readonly #outlet: Outlet;
+  readonly #outlet: PacketWriter;
   readonly #queue = new RequestQueue();
   #requests: RateWindow | null = null;
   /** Frames since the last flush. There is mostly one buffer, which needs no array. */
   #outbox: Buffer | Buffer[] | null = null;
   #catchUp: CatchUp | null = null;
 
-  constructor(socket: Socket, { admission, sessionId, isExtended }: Arrival, host: SocketIoHost) {
+  constructor(socket: Socket, { admission, sessionId, isExtended }: IncomingClient, host: SocketIoHost) {
     this.socket = socket;
     this.sessionId = sessionId;
     this.wire = isExtended ? EXTENDED_WIRE : PLAIN_WIRE;
     this.admission = admission;
     this.#host = host;
-    this.#outlet = Outlet.of(socket.conn, host.sendBufferBytes ?? SEND_BUFFER_BYTES);
+    this.#outlet = PacketWriter.of(socket.conn, host.sendBufferBytes ?? SEND_BUFFER_BYTES);
   }
 
   get rooms(): Rooms {

@@ -21,21 +21,21 @@ const WATERMARK = 1 / 8;
 /** Interval at which a replay checks whether a slow client has read, in ms. The transports have no common event for that. */
 const DRAIN_CHECK_MS = 20;
 
-const outlets = new WeakMap<EngineSocket, Outlet>();
+const outlets = new WeakMap<EngineSocket, PacketWriter>();
 
 /**
  * Sends text frames with Socket.IO packets to a client, and cuts it off if it reads too slowly. Frames go to the TCP socket as they are,
  * unless the client polls or Engine.IO still holds earlier packets, which they must not overtake.
  */
-export class Outlet {
+export class PacketWriter {
   readonly #engine: EngineSocket;
   readonly #limit: number;
   /** Size of the packets that Engine.IO holds. */
   #queued = 0;
 
   /** Returns the outlet of a connection. @param limit maximum size of unsent data, in bytes */
-  static of(engine: EngineSocket, limit: number): Outlet {
-    return outlets.get(engine) ?? new Outlet(engine, limit);
+  static of(engine: EngineSocket, limit: number): PacketWriter {
+    return outlets.get(engine) ?? new PacketWriter(engine, limit);
   }
 
   private constructor(engine: EngineSocket, limit: number) {

@@ -1,4 +1,4 @@
-import { MailDomains, normalizeDomain } from "../../../core/platform/email-domains.ts";
+import { EmailDomains, normalizeDomain } from "../../../core/platform/email-domains.ts";
 import { BY_HOST } from "../../../core/platform/platform-entry.ts";
 import { columns } from "./columns.ts";
 import { CommandFailure } from "./command-failure.ts";
@@ -7,7 +7,7 @@ import type { OperatorCommand } from "./operator-command.ts";
 /** Lists the confirmed mail domains, by default those of all tenants. */
 export const listDomains: OperatorCommand = async ({ platform, tenant }, { tenantId }) => {
   const isWanted = tenantId === null ? () => true : (of: string) => of === tenant(tenantId);
-  const domains = (await new MailDomains(platform, Date.now).list()).filter((domain) => isWanted(domain.tenantId));
+  const domains = (await new EmailDomains(platform, Date.now).list()).filter((domain) => isWanted(domain.tenantId));
   const json = domains.map(({ confirmedAt, ...domain }) => ({ ...domain, confirmedAt: new Date(confirmedAt).toISOString() }));
   if (domains.length === 0) return { text: "", notice: "No mail domains. Confirm one with: diminuendo operator domains confirm", json };
   return { text: columns([["TENANT", "DOMAIN"], ...domains.map((one) => [one.tenantId, one.domain])]), notice: "", json };
@@ -16,7 +16,7 @@ export const listDomains: OperatorCommand = async ({ platform, tenant }, { tenan
 export const confirmDomain: OperatorCommand = async ({ platform, tenant }, { argument, tenantId: named }) => {
   const tenantId = tenant(named);
   const domain = domainOf(argument);
-  const isNew = await new MailDomains(platform, Date.now).confirm(tenantId, domain, BY_HOST);
+  const isNew = await new EmailDomains(platform, Date.now).confirm(tenantId, domain, BY_HOST);
   const notice = isNew ? `Confirmed ${domain} for the tenant ${tenantId}.` : `${domain} is confirmed for the tenant ${tenantId} already.`;
   return { text: "", notice, json: { tenantId, domain, confirmed: true } };
 };
@@ -24,7 +24,7 @@ export const confirmDomain: OperatorCommand = async ({ platform, tenant }, { arg
 export const removeDomain: OperatorCommand = async ({ platform, tenant }, { argument, tenantId: named }) => {
   const tenantId = tenant(named);
   const domain = domainOf(argument);
-  const isRemoved = await new MailDomains(platform, Date.now).remove(tenantId, domain, BY_HOST);
+  const isRemoved = await new EmailDomains(platform, Date.now).remove(tenantId, domain, BY_HOST);
   if (!isRemoved) throw new CommandFailure(`${domain} is not confirmed for the tenant ${tenantId}.`);
   return {
     text: "",

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import type { Folders } from "../../../core/storage/layout.ts";
 import { ThreadClient } from "../../../core/storage/thread-client.ts";
-import type { Findings, Tally } from "../tally.ts";
+import type { Tally, TallySnapshot } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { ArchiveLimits } from "./archive-format.ts";
 import type { ImportRequest } from "./archive-import.ts";
@@ -18,7 +18,7 @@ export interface ThreadStart {
 export interface Outcome {
   readonly value?: unknown;
   readonly refusal?: string;
-  readonly findings: Findings;
+  readonly findings: TallySnapshot;
 }
 
 /** Calls a method of the object in the thread. Rejects with TransferError, or with StorageError for all other errors. */

@@ -18,7 +18,7 @@ export interface ImportRules {
   readonly next: Int32Array;
 }
 
-/** Surroundings of the code that reads sessions from a file. */
+/** Context of the code that reads sessions from a file. */
 export interface ImportContext extends ThreadContext, ImportRules {
   /** Layout of the folder in which sessions wait until they are added. */
   readonly staging: Layout;

@@ -2,7 +2,7 @@ import type { Layout } from "../../../core/storage/layout.ts";
 import type { Tally } from "../tally.ts";
 import type { ArchiveLimits } from "./archive-format.ts";
 
-/** Surroundings of the code that runs in the thread of an export or import. */
+/** Context of the code that runs in the thread of an export or import. */
 export interface ThreadContext {
   readonly layout: Layout;
   readonly limits: ArchiveLimits;

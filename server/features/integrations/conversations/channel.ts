@@ -1,6 +1,6 @@
 import type { Post } from "./post.ts";
 import type { Progress } from "./thread-posts.ts";
-import type { Pace } from "./throttle.ts";
+import type { Throttle } from "./throttle.ts";
 
 /** Somebody who writes in a thread. */
 export interface Person {
@@ -34,7 +34,7 @@ export interface IncomingMessage {
 }
 
 /** Other messages of a thread in which a session starts. */
-export interface Surroundings {
+export interface ThreadHistory {
   /** Earlier messages as text, for the agent to know what people talk about; empty if there are none. */
   readonly before: string;
   /** Later messages, which may have been delivered earlier. */
@@ -57,7 +57,7 @@ export interface PostContext {
  */
 export interface Channel<Content = unknown> {
   /** Spaces the edits of all answers that grow; null if only complete answers are shown. */
-  readonly growth: Pace | null;
+  readonly growth: Throttle | null;
   /** Returns the messages that show a post: several if it is long, none if it is not shown. Pure. */
   render(post: Post, context: PostContext): readonly Content[];
   /** Sends a message. Returns its ID. @param key identifies the message for `find` */
@@ -69,7 +69,7 @@ export interface Channel<Content = unknown> {
   person(id: string): Promise<Person>;
   /** Tells a person why their message has no effect, if possible only them. @param hasSession whether the thread has a session */
   tell(thread: string, personId: string, text: string, hasSession: boolean): Promise<void>;
-  surroundings(message: IncomingMessage): Promise<Surroundings>;
+  threadHistory(message: IncomingMessage): Promise<ThreadHistory>;
   /** Returns the content of an attached file. Channels without files have no such method. */
   read?(file: IncomingFile): Promise<Buffer>;
   /** Shows how the agent gets on, where the service has a place for it. @param url see `PostContext` */

@@ -125,7 +125,7 @@ export class Conversations {
     const conversation = known ?? (await this.#begin(message, member));
     const session = await this.#find(conversation);
     const isFirst = session.lastSeq === 0;
-    const { before, after } = isFirst ? await channel.surroundings(message) : { before: "", after: [] };
+    const { before, after } = isFirst ? await channel.threadHistory(message) : { before: "", after: [] };
     const question = session.requests.find((request) => typedAnswer(request, message.text) !== null);
     const answer = question === undefined ? null : typedAnswer(question, message.text);
     if (question !== undefined && answer !== null) {

@@ -1,5 +1,5 @@
 /** Spaces calls that can be left out, such as edits of an answer that grows. */
-export class Pace {
+export class Throttle {
   readonly #intervalMs: number;
   readonly #now: () => number;
   #free = 0;

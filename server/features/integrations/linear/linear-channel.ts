@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type Channel, type Person, RejectedError, type Surroundings } from "../conversations/channel.ts";
+import { type Channel, type Person, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
 import type { IntegrationSettings } from "../integration.ts";
 import type { LinearApi } from "./linear-api.ts";
@@ -58,7 +58,7 @@ export class LinearChannel implements Channel<string> {
     if ((await this.find(issueId, key)) === null) await this.send(issueId, key, text);
   }
 
-  async surroundings(): Promise<Surroundings> {
+  async threadHistory(): Promise<ThreadHistory> {
     // The first message has all comments.
     return { before: "", after: [] };
   }

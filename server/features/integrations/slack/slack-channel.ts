@@ -5,9 +5,9 @@ import {
   type IncomingMessage,
   type Person,
   RejectedError,
-  type Surroundings,
+  type ThreadHistory,
 } from "../conversations/channel.ts";
-import { Pace } from "../conversations/throttle.ts";
+import { Throttle } from "../conversations/throttle.ts";
 import type { SlackApi } from "./slack-api.ts";
 import { partsOf, type SlackText, textOf, writtenMessage } from "./slack-events.ts";
 import type { SlackFiles } from "./slack-files.ts";
@@ -32,7 +32,7 @@ const PROFILE_MS = 5 * 60_000;
 
 /** Threads and direct messages in a workspace of Slack. */
 export class SlackChannel implements Channel<SlackMessage> {
-  readonly growth = new Pace(GROWTH_MS);
+  readonly growth = new Throttle(GROWTH_MS);
   readonly render = slackMessages;
   readonly #api: SlackApi;
   readonly #bot: SlackBot;
@@ -84,7 +84,7 @@ export class SlackChannel implements Channel<SlackMessage> {
     await this.#api.call("chat.postEphemeral", { ...place, user: personId, text: escaped(text) });
   }
 
-  async surroundings({ thread, id }: IncomingMessage): Promise<Surroundings> {
+  async threadHistory({ thread, id }: IncomingMessage): Promise<ThreadHistory> {
     const { channel } = partsOf(thread);
     const own = partsOf(id).ts;
     const messages = await this.#messages(thread).catch((error: unknown) => {
@@ -96,10 +96,10 @@ export class SlackChannel implements Channel<SlackMessage> {
     const isDirect = channel.startsWith("D");
     const after = others.filter(({ ts }) => ts > own).map((message) => writtenMessage(message, channel, this.#bot.userId, isDirect));
     const before = others.filter(({ ts, text }) => ts < own && text !== undefined && text !== "");
-    return { before: await this.#retold(before), after: after.filter((message) => message !== null) };
+    return { before: await this.#asText(before), after: after.filter((message) => message !== null) };
   }
 
-  async #retold(messages: readonly SlackText[]): Promise<string> {
+  async #asText(messages: readonly SlackText[]): Promise<string> {
     if (messages.length === 0) return "";
     const lines: string[] = [];
     for (const { user, text = "" } of messages) {

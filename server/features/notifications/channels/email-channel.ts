@@ -1,22 +1,22 @@
 import type { Config } from "../../../core/config/environment.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
-import type { SendMail } from "../../../identity/provider/email.ts";
-import { mailOf } from "./email.ts";
+import type { SendEmail } from "../../../identity/provider/email.ts";
+import { emailOf } from "./email.ts";
 import type { Channel, Message, Recipient, Warn } from "./message.ts";
 
-export interface MailChannelOptions {
+export interface EmailChannelOptions {
   readonly config: Pick<Config, "mail" | "publicUrl">;
   readonly members: Pick<MemberDirectory, "read">;
   readonly warn: Warn;
 }
 
 /** Notifies people by mail. */
-export class MailChannel implements Channel {
-  readonly #options: MailChannelOptions;
-  #sendMail: SendMail | null = null;
+export class EmailChannel implements Channel {
+  readonly #options: EmailChannelOptions;
+  #sendMail: SendEmail | null = null;
 
-  constructor(options: MailChannelOptions) {
+  constructor(options: EmailChannelOptions) {
     this.#options = options;
   }
 
@@ -34,11 +34,11 @@ export class MailChannel implements Channel {
     const address = await this.addressOf(to);
     if (mail === null || publicUrl === null || address === null) return 0;
     if (this.#sendMail === null) {
-      const { mailBy } = await import("../../../identity/provider/email.ts");
-      this.#sendMail = mailBy(mail.smtpUrl, mail.from);
+      const { emailSender } = await import("../../../identity/provider/email.ts");
+      this.#sendMail = emailSender(mail.smtpUrl, mail.from);
     }
     try {
-      await this.#sendMail(mailOf(address, message, publicUrl));
+      await this.#sendMail(emailOf(address, message, publicUrl));
     } catch (error) {
       warn(to.tenantId, "", "a mail with a notification failed", error);
       throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server does not accept the mail. The log of the gateway has its answer.");

@@ -1,6 +1,6 @@
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
-import type { Mail } from "../../../identity/provider/email.ts";
+import type { Email } from "../../../identity/provider/email.ts";
 import type { Message } from "./message.ts";
 import { answerPath, pageOf, reasonOf, shortened } from "./message-texts.ts";
 
@@ -22,7 +22,7 @@ const STYLE = {
  *
  * @param url address of the gateway
  */
-export function mailOf(to: string, { entry, answer }: Message, url: string): Mail {
+export function emailOf(to: string, { entry, answer }: Message, url: string): Email {
   const { itemId, kind, title, text, subject } = entry;
   const reason = reasonOf(kind);
   const root = url.replace(/\/+$/, "");

@@ -40,7 +40,7 @@ interface Client {
 }
 
 /** Answers requests of agents for people who have followed a link in a mail, or used a button of a notification. */
-export class Answers {
+export class RequestAnswers {
   readonly #options: AnswersOptions;
 
   constructor(options: AnswersOptions) {

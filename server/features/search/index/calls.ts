@@ -62,7 +62,7 @@ export interface FindRequest extends QueryRequest {
 }
 
 /** A page of results. */
-export interface Found {
+export interface ResultPage {
   readonly items: SearchHit[];
   readonly total: number;
   readonly truncated: boolean;
@@ -72,6 +72,6 @@ export interface Found {
 /** Calls to the thread that reads indexes. A result is null if the tenant has no index. */
 export interface QueryCalls {
   ping: { request: Record<string, never>; result: null };
-  find: { request: FindRequest; result: Found | null };
+  find: { request: FindRequest; result: ResultPage | null };
   suggest: { request: QueryRequest; result: string[] | null };
 }

@@ -3,7 +3,7 @@ import type { SearchHit } from "../../../../generated/gateway/types.ts";
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import { parseQuery, type Query } from "../text/query.ts";
 import { markText, snippetOf } from "../text/snippet.ts";
-import type { FindRequest, Found } from "./calls.ts";
+import type { FindRequest, ResultPage } from "./calls.ts";
 import { sessionOf } from "./document.ts";
 import type { StoredDocument } from "./document-writer.ts";
 import { allOf, Matcher } from "./matcher.ts";
@@ -21,7 +21,7 @@ const CANDIDATES = `
   SELECT documents.id, documents.type, seq, time, agentType, projectId, userId, turnId FROM json_each(?) JOIN documents ON documents.id = value`;
 
 /** Searches an index. */
-export function find(index: OpenDatabase, { text, filter, offset, limit, meaning }: FindRequest): Found {
+export function find(index: OpenDatabase, { text, filter, offset, limit, meaning }: FindRequest): ResultPage {
   const query = parseQuery(text);
   const matcher = new Matcher(index, filter);
   const lists = matchWords(matcher, query);

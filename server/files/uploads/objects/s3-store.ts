@@ -13,7 +13,7 @@ import { Upload } from "@aws-sdk/lib-storage";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
-import { withoutPauses } from "../../../core/util/idle-timeout.ts";
+import { withIdleTimeout } from "../../../core/util/idle-timeout.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */
@@ -131,7 +131,7 @@ export class S3Store implements ObjectStore {
 
   async *#read(tenantId: string, body: Readable, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
     try {
-      yield* withoutPauses<Uint8Array>(body, this.#patienceMs, () => new Error("The store has stopped sending."));
+      yield* withIdleTimeout<Uint8Array>(body, this.#patienceMs, () => new Error("The store has stopped sending."));
     } catch (error) {
       signal?.throwIfAborted();
       throw this.#unavailable(tenantId, error);

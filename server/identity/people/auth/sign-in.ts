@@ -20,7 +20,7 @@ export interface SignIn {
   /** Whether people have their accounts at the gateway itself. */
   readonly hasAccounts?: true;
   /** Whether the gateway can send links by mail. */
-  readonly canSendMail?: boolean;
+  readonly canSendEmail?: boolean;
   /** Whether people may create an account without an invitation. */
   readonly isOpen?: boolean;
 }
@@ -43,7 +43,7 @@ export function signInWith(
   return async () => {
     if (devMode) return null;
     if (builtinIdentity !== null) {
-      return { hasAccounts: true, canSendMail: builtinIdentity.smtpUrl !== null, isOpen: builtinIdentity.isOpen };
+      return { hasAccounts: true, canSendEmail: builtinIdentity.smtpUrl !== null, isOpen: builtinIdentity.isOpen };
     }
     // An issuer that is down must not hold up the users of the others.
     const issuers = await Promise.all(searches.map((search) => Promise.race([search(), delay(PATIENCE_MS, null, { ref: false })])));

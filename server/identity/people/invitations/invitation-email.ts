@@ -1,8 +1,8 @@
 import type { Config } from "../../../core/config/environment.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
-import type { Mail } from "../../provider/email.ts";
+import type { Email } from "../../provider/email.ts";
 
-export interface MailedInvitation {
+export interface EmailedInvitation {
   /** Address of the invited person. */
   readonly email: string;
   /** Address of the member who invites, else their user ID. */
@@ -15,23 +15,23 @@ export interface MailedInvitation {
 }
 
 /** Mails an invitation. Rejects if the mail server does not take it. */
-export type MailInvitation = (invitation: MailedInvitation) => Promise<void>;
+export type SendInvitation = (invitation: EmailedInvitation) => Promise<void>;
 
 /** Time for which the member who invites waits for the mail server, in ms. */
 const PATIENCE_MS = 15_000;
 const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
 
 /** Returns the function that mails invitations; null without a mail server. */
-export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): MailInvitation | null {
+export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): SendInvitation | null {
   if (mail === null) return null;
   return async (invitation) => {
     // Otherwise the address in the link comes from the request, and could be that of another site.
     if (publicUrl === null) throw new Error("Mail contains links to the gateway. Set PUBLIC_URL to its address.");
-    const { mailBy } = await import("../../provider/email.ts");
+    const { emailSender } = await import("../../provider/email.ts");
     const { promise: late, reject } = Promise.withResolvers<never>();
     const timer = setTimeout(() => reject(new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`)), PATIENCE_MS);
     try {
-      await Promise.race([mailBy(mail.smtpUrl, mail.from)(mailOf(invitation)), late]);
+      await Promise.race([emailSender(mail.smtpUrl, mail.from)(emailOf(invitation)), late]);
     } finally {
       clearTimeout(timer);
     }
@@ -39,7 +39,7 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
 }
 
 /** Returns the mail for an invited person. Pure. */
-export function mailOf({ email, inviter, tenantId, role, expiresAt, link }: MailedInvitation): Mail {
+export function emailOf({ email, inviter, tenantId, role, expiresAt, link }: EmailedInvitation): Email {
   const name = inOneLine(inviter);
   return {
     to: email,

@@ -7,7 +7,7 @@ import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { paginate } from "../../../core/request/paging.ts";
 import type { RoleStore } from "../roles/role-store.ts";
-import type { MailInvitation } from "./invitation-email.ts";
+import type { SendInvitation } from "./invitation-email.ts";
 import type { InvitationRow, Invitations } from "./invitations.ts";
 
 const HOUR_MS = 3_600_000;
@@ -16,14 +16,14 @@ export interface InvitationsOperationsOptions {
   readonly invitations: Invitations;
   readonly roles: Pick<RoleStore, "grant">;
   /** Null without a mail server. */
-  readonly mail: MailInvitation | null;
+  readonly mail: SendInvitation | null;
 }
 
 /** REST endpoints of invitations. */
 export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   readonly #invitations: Invitations;
   readonly #roles: Pick<RoleStore, "grant">;
-  readonly #mail: MailInvitation | null;
+  readonly #mail: SendInvitation | null;
 
   constructor({ invitations, roles, mail }: InvitationsOperationsOptions) {
     this.#invitations = invitations;

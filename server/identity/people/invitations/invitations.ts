@@ -35,7 +35,7 @@ export interface NewInvitation {
 }
 
 /** A person who joins by invitation. */
-export interface Joining {
+export interface InvitedPerson {
   readonly token: string;
   readonly userId: string;
   readonly email: string;
@@ -137,7 +137,7 @@ export class Invitations {
    * @throws GatewayError NOT_FOUND if the invitation is not valid
    */
   async accept(
-    { token, userId, email }: Joining,
+    { token, userId, email }: InvitedPerson,
     expected?: { readonly tenantId: string; readonly id: string },
   ): Promise<{ tenantId: string; role: string }> {
     const found = await this.#find(token, userId);

@@ -1,6 +1,6 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { SignInProvider } from "../../../../generated/gateway/types.ts";
-import type { MailDomains } from "../../../core/platform/email-domains.ts";
+import type { EmailDomains } from "../../../core/platform/email-domains.ts";
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
@@ -18,7 +18,7 @@ import { providerId } from "./sso-providers.ts";
 export interface SignInProvidersOptions {
   readonly store: ProviderStore;
   readonly roles: Pick<RoleStore, "grant">;
-  readonly domains: Pick<MailDomains, "confirmedDomains">;
+  readonly domains: Pick<EmailDomains, "confirmedDomains">;
   /** Private networks in which providers may be; null if people have no accounts at the gateway. */
   readonly networks: readonly string[] | null;
   /** Called after the providers of a tenant have changed. */

@@ -1,13 +1,13 @@
-import type { MailDomains } from "../../../core/platform/email-domains.ts";
+import type { EmailDomains } from "../../../core/platform/email-domains.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
-import type { CompanyProvider, CompanyProviders as Found, SignedInPerson } from "../../provider/protocol.ts";
+import type { SsoProviders as Found, SignedInPerson, SsoProvider } from "../../provider/protocol.ts";
 import type { AutoJoin } from "../invitations/auto-join.ts";
 import type { ProviderStore, StoredProvider } from "./provider-store.ts";
 
-export interface CompanyProvidersOptions {
+export interface SsoProvidersOptions {
   readonly store: ProviderStore;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants" | "storedTenants" | "isActive">;
-  readonly domains: Pick<MailDomains, "confirmedDomains">;
+  readonly domains: Pick<EmailDomains, "confirmedDomains">;
   readonly autoJoin: Pick<AutoJoin, "join">;
   /** Logs a failure that is not reported to any client. */
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
@@ -19,12 +19,12 @@ export function providerId(tenantId: string, name: string): string {
 }
 
 /** Sign-in providers of all tenants, and the people who come from them. */
-export class CompanyProviders {
-  readonly #options: CompanyProvidersOptions;
+export class SsoProviders {
+  readonly #options: SsoProvidersOptions;
   /** Providers by tenant, as far as they were read. */
   readonly #known = new Map<string, Promise<readonly StoredProvider[]>>();
 
-  constructor(options: CompanyProvidersOptions) {
+  constructor(options: SsoProvidersOptions) {
     this.#options = options;
   }
 
@@ -69,14 +69,14 @@ export class CompanyProviders {
     return tenantId;
   }
 
-  async #ofTenant(tenantId: string): Promise<CompanyProvider[]> {
+  async #ofTenant(tenantId: string): Promise<SsoProvider[]> {
     const providers = await this.#read(tenantId);
     if (providers.length === 0) return [];
     const domains = await this.#options.domains.confirmedDomains(tenantId);
     return Promise.all(providers.map((provider) => this.#withSecret(tenantId, provider, domains)));
   }
 
-  async #withSecret(tenantId: string, provider: StoredProvider, domains: readonly string[]): Promise<CompanyProvider> {
+  async #withSecret(tenantId: string, provider: StoredProvider, domains: readonly string[]): Promise<SsoProvider> {
     const { store, warn } = this.#options;
     const { name, company, issuer, clientId, endpoints } = provider;
     const clientSecret = await store.secretOf(tenantId, provider).catch((error: unknown) => {

@@ -31,8 +31,8 @@ export class MessageIds {
     const messageId = event.type === "text_delta" ? event.messageId : undefined;
     const isSame = messageId === this.#messageId;
     this.#messageId = messageId;
-    const goesOn = isSame && event.type === this.#type && CONTINUED.has(event.type);
-    if (!goesOn) {
+    const continues = isSame && event.type === this.#type && CONTINUED.has(event.type);
+    if (!continues) {
       this.#type = event.type;
       this.#id = `${event.turnId}:${event.seq}`;
     }
