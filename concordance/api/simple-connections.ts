@@ -18,7 +18,7 @@ const MAX_EARLY_BYTES = 64 * 1024;
  */
 export class SimpleConnections {
   readonly #open = new Set<Connection>();
-  #context: HttpServerOptions | null = null;
+  #options: HttpServerOptions | null = null;
   #isClosing = false;
 
   /** Takes the new connections of a server. */
@@ -27,7 +27,7 @@ export class SimpleConnections {
     if (serve === undefined) throw new Error("The server does not handle connections.");
     server.off("connection", serve).on("connection", (socket: Socket) => {
       const connection: Connection = new Connection(socket, {
-        options: () => this.#context,
+        options: () => this.#options,
         isClosing: () => this.#isClosing,
         onLeft: () => this.#open.delete(connection),
         handOver: () => serve.call(server, socket),
@@ -38,7 +38,7 @@ export class SimpleConnections {
 
   /** Begins to answer requests. Earlier ones are left to the server. */
   serve(options: HttpServerOptions): void {
-    this.#context = context;
+    this.#options = options;
   }
 
   /** Closes idle connections now, and the others after their response. */
