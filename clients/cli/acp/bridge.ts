@@ -6,7 +6,7 @@ import type { LineFault } from "./line-reader.ts";
 import type { LinkLoss } from "./link-loss.ts";
 import { type OpenCall, textOfCall } from "./open-calls.ts";
 import { OpenResources } from "./open-resources.ts";
-import { codeOf, refusal, tooLarge } from "./refusal.ts";
+import { codeOf, refusal, tooLarge } from "./rejection.ts";
 import { answerText, cancelledId, fieldsOf, notificationText, type Outcome, type RpcMessage, readMessage, textOf } from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";
 import { Uplink, type UplinkOwner, type UplinkPorts } from "./uplink.ts";

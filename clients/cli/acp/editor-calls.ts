@@ -1,6 +1,6 @@
 import { cancellationOf, isConditionalWrite, type OpenCall, OpenCalls, outcomeOfLostAnswer, textOfCall } from "./open-calls.ts";
 import { type OpenResources, type RestoringCall, resourceOf } from "./open-resources.ts";
-import { codeOf, outcomeUnknown, refusal, retryDelayOf, withUnknownOutcome } from "./refusal.ts";
+import { codeOf, outcomeUnknown, refusal, retryDelayOf, withUnknownOutcome } from "./rejection.ts";
 import { Restoration } from "./restoration.ts";
 import { answerText, type IdText, notificationText, type Outcome } from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";

@@ -1,6 +1,6 @@
 import { ConfigSubscriptions, scopeKey } from "./config-subscriptions.ts";
 import type { OpenCall } from "./open-calls.ts";
-import { codeOf } from "./refusal.ts";
+import { codeOf } from "./rejection.ts";
 import { type Fields, fieldsOf, type Outcome, textOf } from "./rpc-message.ts";
 import { SessionCursors, sessionIdOf } from "./session-cursors.ts";
 

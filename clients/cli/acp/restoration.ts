@@ -1,6 +1,6 @@
 import type { OpenCall } from "./open-calls.ts";
 import type { RestoringCall } from "./open-resources.ts";
-import { codeOf, retryDelayOf } from "./refusal.ts";
+import { codeOf, retryDelayOf } from "./rejection.ts";
 import type { Fields, Outcome } from "./rpc-message.ts";
 
 /** Side effects of a restoration. */

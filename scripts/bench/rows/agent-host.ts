@@ -1,10 +1,10 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { processorTime } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import { processorTime } from "../processor-time.ts";
 import { percentile, report } from "../result.ts";
 
 /*

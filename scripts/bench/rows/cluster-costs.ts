@@ -5,7 +5,7 @@ import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
 import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
 import { appendTicks, runningSessions, withPostgres, withStorage } from "../cluster/with-cluster.ts";
-import { processorTime } from "../processor-time.ts";
+import { processorTime } from "../cpu-time.ts";
 import { type Figure, report } from "../result.ts";
 
 /*

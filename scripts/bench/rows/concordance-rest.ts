@@ -1,5 +1,5 @@
+import { processorTime } from "../cpu-time.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import { processorTime } from "../processor-time.ts";
 import { type Figure, report } from "../result.ts";
 import { restLoad } from "../stores/rest-load.ts";
 import { type Competitor, compared, inTurn, sideBySide } from "../stores/side-by-side.ts";

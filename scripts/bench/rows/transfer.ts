@@ -13,10 +13,10 @@ import {
 } from "../../../server/features/import-export/archive/archive-format.ts";
 import { linePieces } from "../../../server/features/import-export/archive/file-pieces.ts";
 import { ZipWriter } from "../../../server/features/import-export/archive/zip-writer.ts";
+import { processorTime } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { type GatewayProcess, startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import { processorTime } from "../processor-time.ts";
 import { type Figure, percentile, report } from "../result.ts";
 
 /*

@@ -5,11 +5,11 @@ import { accountText as text } from "../texts/account.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
-import type { Company } from "./company-sign-in.tsx";
 import { NewPassword } from "./join-page.tsx";
 import { addPasskey } from "./passkeys.ts";
 import { go, type TenantOfPerson, tenants } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
+import type { Company } from "./single-sign-on.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
 interface Account {

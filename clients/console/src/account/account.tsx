@@ -5,8 +5,8 @@ import "../page/preferences.ts";
 import "../styles/index.css";
 import { AccountPage } from "./account-page.tsx";
 import { DevicePage } from "./device-page.tsx";
+import { ResetPasswordPage, VerifyEmailPage } from "./email-pages.tsx";
 import { JoinPage } from "./join-page.tsx";
-import { ResetPasswordPage, VerifyEmailPage } from "./mail-pages.tsx";
 import { SignInPage } from "./sign-in-page.tsx";
 
 /** Pages that people need before the console can connect, by path. */

@@ -4,9 +4,9 @@ import { SIGN_IN } from "../page/root.ts";
 import { accountText as text } from "../texts/account.ts";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
-import { CompanySignIn, companyProblem } from "./company-sign-in.tsx";
 import { signInWithPasskey } from "./passkeys.ts";
 import { fragment, go, tenants } from "./places.ts";
+import { CompanySignIn, companyProblem } from "./single-sign-on.tsx";
 
 /** Signs in, and returns to the page that the person came from. */
 export function SignInPage(): JSX.Element {

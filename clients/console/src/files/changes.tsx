@@ -7,7 +7,7 @@ import { MediaView } from "../content/media.tsx";
 import { may } from "../gateway/client.ts";
 import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { openSession } from "../gateway/open-session.ts";
-import { takeBack } from "../gateway/take-back.ts";
+import { takeBack } from "../gateway/rewind.ts";
 import { quote } from "../page/drafts.ts";
 import { changesText as text } from "../texts/changes.ts";
 import { bytes } from "../texts/format.ts";

@@ -1,5 +1,5 @@
 /*
- * Takes the pictures of the web console in `docs/`, with a gateway of its own. Run `node scripts/console-pictures.ts`, and look at each
+ * Takes the pictures of the web console in `docs/`, with a gateway of its own. Run `node scripts/console-screenshots.ts`, and look at each
  * picture. The font is that of the system; Debian's package fonts-inter has the one of the present pictures.
  */
 import { join } from "node:path";
