@@ -22,7 +22,7 @@ const checks = await loadChecks();
 const expected = (await read("./expected-failures.json")) as ExpectedFailure[];
 const run = withOwnServers((target) => runChecks(spec, target, checks));
 
-test("every check covers requirements of its profile, and has a name of its own", () => {
+test("every check covers requirements of its profile, and has its own name", () => {
   expect(mistakesIn(checks, spec)).toEqual([]);
 });
 
@@ -48,7 +48,7 @@ test(
     const traced = traceability(spec, await run);
     const borne = new Set(expected.map(({ rule }) => rule));
     expect(uncovered(traced).filter((id) => !borne.has(id))).toEqual([]);
-    expect(await read("./traceability.json"), "Write it anew: npm run conformance:all").toEqual(traced);
+    expect(await read("./traceability.json"), "Write it again: npm run conformance:all").toEqual(traced);
   },
   RUN_MS,
 );

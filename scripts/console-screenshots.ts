@@ -1,6 +1,6 @@
 /*
- * Takes the pictures of the web console in `docs/`, with a gateway of its own. Run `node scripts/console-screenshots.ts`, and look at each
- * picture. The font is that of the system; Debian's package fonts-inter has the one of the present pictures.
+ * Takes the screenshots of the web console in `docs/`, with its own gateway. Run `node scripts/console-screenshots.ts`, and look at each
+ * screenshot. The font is that of the system; Debian's package fonts-inter has the one of the present screenshots.
  */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -81,7 +81,7 @@ async function repeat(pauseMs: number, run: () => Promise<void>): Promise<void> 
   }
 }
 
-/** Goes to another page of the console without loading it anew. */
+/** Goes to another page of the console without loading it again. */
 async function visit({ page }: MeasuredPage, path: string): Promise<void> {
   await page.evaluate((address) => {
     history.pushState(null, "", address);

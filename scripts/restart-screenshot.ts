@@ -1,5 +1,5 @@
 /*
- * Takes the picture of a turn that goes on while its gateway is killed, for the README: node scripts/restart-screenshot.ts
+ * Takes the screenshot of a turn that continues while its gateway is killed, for the README: node scripts/restart-screenshot.ts
  *
  * The agent is that of the conformance suite, which writes the text of its prompt. Everything else is what a terminal shows.
  */

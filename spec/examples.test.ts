@@ -94,15 +94,15 @@ test("every message, call, body and configuration file has a generated validator
   expect([...concordance.standalone.keys()].sort()).toEqual([...concordance.sent, "PeerMessage"].sort());
 });
 
-test.each(STANDALONE)("the generated validator of %s accepts the valid examples and refuses the others", (_, spec, type) => {
+test.each(STANDALONE)("the generated validator of %s accepts the valid examples and rejects the others", (_, spec, type) => {
   expect(wronglyValidated((value) => spec.accepts(type, value), spec.examplesOf(type))).toEqual([]);
 });
 
-test.each(WIRE)("the model's schema of %s accepts the valid examples and refuses the others", (_, spec, type) => {
+test.each(WIRE)("the model's schema of %s accepts the valid examples and rejects the others", (_, spec, type) => {
   expect(wronglyValidated(modelValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
 });
 
-test.each(WIRE)("the official emitter's schema of %s accepts the valid examples and refuses the others", (_, spec, type) => {
+test.each(WIRE)("the official emitter's schema of %s accepts the valid examples and rejects the others", (_, spec, type) => {
   expect(wronglyValidated(officialValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
 });
 

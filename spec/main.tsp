@@ -124,7 +124,7 @@ using TypeSpec.JsonSchema;
 @tagMetadata("Export and import", #{ description: "Archives of a tenant or of sessions, and conversations from other products." })
 @tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns." })
 @tagMetadata("Credentials", #{ description: "Keys, tokens and passwords for agents and integrations." })
-@tagMetadata("Sign-in providers", #{ description: "Providers at which the people of a company sign in." })
+@tagMetadata("Sign-in providers", #{ description: "Single sign-on (SSO) with OpenID Connect providers." })
 @tagMetadata("GitHub", #{ description: "Repositories, issues and pull requests of GitHub, with the token of the tenant." })
 @tagMetadata("Webhooks", #{ description: "Endpoints that receive entries of the journal." })
 @tagMetadata("Integrations", #{ description: "Connections to other services, such as GitHub." })

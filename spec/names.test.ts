@@ -130,7 +130,7 @@ test.each([
   ["a namespace", isNamespace],
   ["a key", isKey],
   ["a prefix", isPrefix],
-])("%s of five megabytes is refused, of whatever letters", (_, accepts) => {
+])("%s of five megabytes is rejected, of whatever letters", (_, accepts) => {
   for (const letter of ["a", "/", "a/", "%20", "%", ".", "é", "😀", "\ud83d", "\u0000"]) {
     expect(accepts(letter.repeat(5_000_000 / letter.length))).toBe(false);
   }

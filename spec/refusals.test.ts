@@ -136,7 +136,7 @@ test.each(CONFIG_REFUSALS)("of configuration: %s", (_, type, value, path, messag
   expect(explain(validate?.errors)).toEqual([{ path, message }]);
 });
 
-test("only the member that an operation says it is has a word in its refusal", () => {
+test("only the member that an operation says it is has a word in its rejection", () => {
   const validate = CONCORDANCE.standalone.get("NewBatch");
   for (const op of ["set", "delete", "check"]) {
     expect(validate?.({ operations: [{ op, namespace: 1, key: "k", value: 1, cas: 1 }] })).toBe(false);

@@ -142,7 +142,7 @@ test("a field that stands below __proto__ is not taken for the message's own", (
   expect(GATEWAY.accepts("RenameSession", smuggled)).toBe(false);
 });
 
-test.each(CHECKED)("the validator of %s throws at no JSON, and says why it refuses", (_, spec, type) => {
+test.each(CHECKED)("the validator of %s throws at no JSON, and says why it rejects it", (_, spec, type) => {
   fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.anything({ withNullPrototype: false })), (value) => {
       const validate = spec.standalone.get(type);

@@ -34,7 +34,7 @@ test.each([
   ["sessions show", ["s"], /SESSION must be the ID of a session/],
   ["run", ["x", "--session", `${ID}0`], /--session must be the ID of a session/],
   ["completion", ["tcsh"], /SHELL must be one of bash, zsh, fish/],
-])("%s %j is refused", (name, args, message) => {
+])("%s %j is rejected", (name, args, message) => {
   expect(() => read(name, ...args)).toThrow(UsageError);
   expect(() => read(name, ...args)).toThrow(message);
 });

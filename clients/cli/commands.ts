@@ -28,7 +28,7 @@ export const COMMANDS: readonly Command[] = [
   ...OPERATIONS_COMMANDS,
 ];
 
-/** Beginnings that several commands share, for example `sessions` and `operator domains`. */
+/** Prefixes that several commands share, for example `sessions` and `operator domains`. */
 export const GROUPS: readonly string[] = [
   ...new Set(
     COMMANDS.flatMap(({ name }) => name.split(" ").flatMap((_, index, words) => (index === 0 ? [] : words.slice(0, index).join(" ")))),

@@ -142,7 +142,7 @@ test("on a pipe, a command is done while something is asked for, and the turn is
   expect(await connection.next("run_turn")).toMatchObject({ text: "and then" });
 });
 
-test("a request that was open before is asked for, and the turn that it is of goes on", async () => {
+test("a request that was open before is asked for, and the turn that it is of continues", async () => {
   const pendingRequests = [permission(2)] as unknown as StateSnapshot["pendingRequests"];
   const activeTurn = { turnId: TURN_ID, startedAt: 1, text: "So far" };
   const { connection, printed, asked, wait } = await converse({ lastSeq: 2, activeTurn, pendingRequests });
@@ -152,7 +152,7 @@ test("a request that was open before is asked for, and the turn that it is of go
   await wait(() => asked() === "> ");
 });
 
-test("text of a turn that was joined in its middle goes on in the same line", async () => {
+test("text of a turn that was joined in its middle continues in the same line", async () => {
   const activeTurn = { turnId: TURN_ID, startedAt: 1, text: "So far" };
   const { connection, printed, wait } = await converse({ lastSeq: 2, activeTurn });
   connection.send(delta(3, { text: ", so good" }));
@@ -198,5 +198,5 @@ test("a session that cannot be followed any more ends the conversation as a fail
   const back = await gateway.open();
   back.refuse(await back.next("join_session"), "FORBIDDEN");
   expect(await conversation.over).toBe(false);
-  expect(printed()).toContain("Lost the session: refused with FORBIDDEN (FORBIDDEN)");
+  expect(printed()).toContain("Lost the session: rejected with FORBIDDEN (FORBIDDEN)");
 });

@@ -49,7 +49,7 @@ export function formatEvent(event: SessionItem, turn: TurnView | null, style: St
     case "files_skipped":
       return style("yellow", `  ${event.count} changed files have no new version (${oneLine(event.reason, TITLE_LENGTH)})`);
     case "session_rewound":
-      return [style("yellow", `Turns were taken back by ${harmless(event.userId)}.`), ...leftFiles(event, style)].join("\n");
+      return [style("yellow", `Turns were rewound by ${harmless(event.userId)}.`), ...leftFiles(event, style)].join("\n");
     case "permission_requested":
     case "question_requested": {
       const question = event.type === "permission_requested" ? event.title : event.question;

@@ -1,9 +1,9 @@
 import type { GatewayReference } from "../typescript/src/index.ts";
 
-/** Minimum length of the beginning of an ID, so that a slip does not name a gateway. */
+/** Minimum length of the prefix of an ID, so that a slip does not name a gateway. */
 const ID_LENGTH = 4;
 
-/** Returns the gateways that a text names: by their name, else by their host name, else by the beginning of their ID. Pure. */
+/** Returns the gateways that a text names: by their name, else by their host name, else by a prefix of their ID. Pure. */
 export function gatewaysNamed<Gateway extends GatewayReference>(gateways: readonly Gateway[], text: string): Gateway[] {
   const rules: ((gateway: Gateway) => boolean)[] = [
     ({ name }) => name === text,

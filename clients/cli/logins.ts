@@ -6,7 +6,7 @@ import { readError } from "../typescript/src/rest/http-response.ts";
 import { fetchEndpoint } from "../typescript/src/rest/redirects.ts";
 import type { TokenSource } from "../typescript/src/shared/token.ts";
 
-/** A login at a gateway with accounts of its own. */
+/** A login at a gateway with built-in accounts. */
 export interface Login {
   readonly tenantId: string;
   /** Works once, and brings the next one. */

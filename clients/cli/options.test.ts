@@ -33,7 +33,7 @@ test.each([
   [["--session", "s", "--name", "n"], /--session/],
   [["--session", "s", "--repository", "acme/website"], /--session/],
   [["--repository", "website"], /--repository/],
-])("%j is refused", (args, message) => {
+])("%j is rejected", (args, message) => {
   expect(() => readOptions(args, {})).toThrow(UsageError);
   expect(() => readOptions(args, {})).toThrow(message);
 });

@@ -151,11 +151,11 @@ test.each<[string, Fields[], string]>([
     [{ type: "files_skipped", count: 12, reason: "storage" }],
     "  12 changed files have no new version (storage)\n",
   ],
-  ["a rewind", [{ type: "session_rewound", afterSeq: 0, userId: "ann" }], "Turns were taken back by ann.\n"],
+  ["a rewind", [{ type: "session_rewound", afterSeq: 0, userId: "ann" }], "Turns were rewound by ann.\n"],
   [
     "a rewind with the files that it has left",
     [{ type: "session_rewound", afterSeq: 0, userId: "ann", filesLeft: 3, pathsLeft: ["a.bin"] }],
-    "Turns were taken back by ann.\nFiles that were left unchanged, because their earlier content is unknown or not stored:\n  a.bin\n  … 2 not named\n",
+    "Turns were rewound by ann.\nFiles that were left unchanged, because their earlier content is unknown or not stored:\n  a.bin\n  … 2 not named\n",
   ],
   [
     "a permission with the change that it is for, before its answers",

@@ -62,7 +62,7 @@ function open(interactive = true) {
   return { input, screen, terminal, lines, type, interrupts: () => interrupts };
 }
 
-test("what is typed while nothing is asked for stands on a line of its own, and text goes on above it", async () => {
+test("what is typed while nothing is asked for stands on its own line, and text continues above it", async () => {
   const { screen, terminal, lines, type } = open();
   terminal.print("Once upon");
   await type("/st");
@@ -78,7 +78,7 @@ test("what is typed while nothing is asked for stands on a line of its own, and 
   terminal.close();
 });
 
-test("a line that is taken back leaves its place to the text that waited for it", async () => {
+test("a line that is withdrawn leaves its place to the text that waited for it", async () => {
   const { screen, terminal, type } = open();
   terminal.print("Once upon");
   await type("ab");

@@ -41,7 +41,7 @@ function lineOf({ stdout }: ChildProcess, pattern: RegExp): Promise<string> {
   });
 }
 
-/** Creates an account by an invitation, in a browser profile of its own. */
+/** Creates an account by an invitation, in its own browser profile. */
 async function accept(browser: Browser, link: string, name: string): Promise<Page> {
   const { page } = await openConsole(browser, link);
   await page.getByLabel("Name").fill(name);

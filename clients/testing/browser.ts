@@ -30,7 +30,7 @@ const DISTURBING_FEATURES = [
   "AimEnabled",
   "PreconnectToSearch",
 ];
-/** An emulated graphics processor is slower than none. */
+/** An emulated GPU is slower than none. */
 const FLAGS = ["--disable-gpu", `--disable-features=${[...UNUSED_FEATURES, ...DISTURBING_FEATURES].join(",")}`];
 
 /** Starts a headless browser. It ends with the test. */

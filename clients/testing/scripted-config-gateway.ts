@@ -86,7 +86,7 @@ export class ScriptedConfigConnection {
   }
 
   refuse({ id }: ReceivedCall, code: AcpErrorData["code"], data: Partial<AcpErrorData> = {}): void {
-    const error = { code: ERROR_CODES[code].rpcCode, message: `refused with ${code}`, data: { code, ...data } };
+    const error = { code: ERROR_CODES[code].rpcCode, message: `rejected with ${code}`, data: { code, ...data } };
     this.write(JSON.stringify({ jsonrpc: "2.0", id, error }));
   }
 

@@ -135,7 +135,7 @@ export class ScriptedConnection {
   }
 
   refuse(message: Received, code: string, fields: object = {}): void {
-    this.send({ type: "error", ref: message.ref, code, message: `refused with ${code}`, messageType: message.type, ...fields });
+    this.send({ type: "error", ref: message.ref, code, message: `rejected with ${code}`, messageType: message.type, ...fields });
   }
 
   close(code: number, reason = ""): void {

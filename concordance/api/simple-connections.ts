@@ -13,7 +13,7 @@ const STREAMS = new Set(["Snapshot.read", "Operations.metrics"]);
 const MAX_EARLY_BYTES = 64 * 1024;
 
 /**
- * Answers simple requests without Node's HTTP server, which would take half of the processor time of a write. At the first request of
+ * Answers simple requests without Node's HTTP server, which would take half of the CPU time of a write. At the first request of
  * another form, a connection continues in that server.
  */
 export class SimpleConnections {

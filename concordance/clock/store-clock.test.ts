@@ -85,8 +85,8 @@ test("a candidate whose machine was restarted learns the time from a voter, or e
 test("a follower keeps up with a leader whose time is slowed down", () => {
   const machine = new Machine();
   const clock = new StoreClock(machine.clocks);
-  for (let beat = 0; beat <= 10_000; beat += 1) {
-    clock.follow(1, START + beat * 45);
+  for (let heartbeat = 0; heartbeat <= 10_000; heartbeat += 1) {
+    clock.follow(1, START + heartbeat * 45);
     machine.pass(50);
   }
   expect(Math.abs(clock.now() - (START + 10_000 * 45))).toBeLessThan(60);

@@ -5,7 +5,7 @@
 export const HEAP_FLAGS = ["--max-semi-space-size=4", "--no-parallel-scavenge"];
 
 /**
- * Environment variables for the allocator of glibc. By default each thread fills an area of its own, and freed memory is not
+ * Environment variables for the allocator of glibc. By default each thread fills its own area, and freed memory is not
  * returned to the system, which takes 10 MiB. Other allocators ignore them.
  */
 export const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "131072", MALLOC_TRIM_THRESHOLD_: "131072" };

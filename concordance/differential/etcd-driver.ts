@@ -107,11 +107,11 @@ export class EtcdDriver implements StoreDriver {
   }
 
   async #pages({ namespace, prefix, limit }: Extract<Step, { kind: "list" }>): Promise<FoundEntry[][]> {
-    const beginning = this.#name({ namespace, key: prefix });
+    const keyPrefix = this.#name({ namespace, key: prefix });
     const pages: FoundEntry[][] = [];
-    let from = beginning;
+    let from = keyPrefix;
     for (;;) {
-      const query = { key: base64(from), range_end: base64(endOf(beginning)), limit: String(limit) };
+      const query = { key: base64(from), range_end: base64(endOf(keyPrefix)), limit: String(limit) };
       const { kvs = [], more = false } = await this.#etcd.call<Range>("/v3/kv/range", query);
       pages.push(kvs.map((entry) => this.#found(entry)));
       const last = kvs.at(-1);
@@ -144,8 +144,8 @@ export class EtcdDriver implements StoreDriver {
 }
 
 /** Returns the first name after all names with this prefix. The last character must be ASCII. */
-function endOf(beginning: string): string {
-  return beginning.slice(0, -1) + String.fromCharCode(beginning.charCodeAt(beginning.length - 1) + 1);
+function endOf(keyPrefix: string): string {
+  return keyPrefix.slice(0, -1) + String.fromCharCode(keyPrefix.charCodeAt(keyPrefix.length - 1) + 1);
 }
 
 function base64(value: string): string {

@@ -1,7 +1,7 @@
 import type { Answer, Event, Outcome } from "./outcome.ts";
 import type { Step } from "./sequence.ts";
 
-/** A store that runs a sequence in a namespace of its own. */
+/** A store that runs a sequence in its own namespace. */
 export interface StoreDriver {
   do(step: Step): Promise<Answer>;
   /** Current revision, relative to the start of the sequence. */

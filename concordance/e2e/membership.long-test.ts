@@ -27,7 +27,10 @@ test("a new node replaces a dead one, receives all data, and the cluster tolerat
   const leader = await cluster.leader();
   await leader.kill();
   const successor = await cluster.leader();
-  await until("writes go on", async () => (await rest(successor.address, "PUT", kv("t", "after"), { body: { value: 1 } })).status === 200);
+  await until(
+    "writes continue",
+    async () => (await rest(successor.address, "PUT", kv("t", "after"), { body: { value: 1 } })).status === 200,
+  );
 });
 
 test("the leader can be removed: another node takes over, and it stops serving", async () => {

@@ -58,7 +58,7 @@ test("nodes that have taken each other's addresses find each other without --joi
   await expectNewAddresses(await restartAt(dataDirs, [...ports.slice(1), ports[0] ?? 0], () => null));
 });
 
-test("a node whose data folder was replaced by an older copy refuses to take part", async () => {
+test("a node whose data folder was replaced by an older copy does not take part", async () => {
   const { cluster, folder } = await started(3);
   const [first, , third] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
   await third.end("SIGTERM");
@@ -78,7 +78,7 @@ test("a node whose data folder was replaced by an older copy refuses to take par
   await third.kill();
   await expect(third.start()).rejects.toThrow("The node n3 has lost data that it had acknowledged");
   await cluster.nodes[1]?.start();
-  await until("the others go on", async () => (await rest(first.address, "PUT", kv("t", "k"), { body: { value: 1 } })).status === 200);
+  await until("the others continue", async () => (await rest(first.address, "PUT", kv("t", "k"), { body: { value: 1 } })).status === 200);
 });
 
 test("a node that has lost its folder and creates a new cluster stops serving when another node comes, and after a restart", async () => {
@@ -98,5 +98,5 @@ test("a node that has lost its folder and creates a new cluster stops serving wh
   await first.kill();
   await expect(first.start()).rejects.toThrow('Remove it with "concordance remove n1"');
   await third.start();
-  await until("the others go on", async () => (await rest(second.address, "PUT", kv("t", "k"), { body: { value: 1 } })).status === 200);
+  await until("the others continue", async () => (await rest(second.address, "PUT", kv("t", "k"), { body: { value: 1 } })).status === 200);
 });

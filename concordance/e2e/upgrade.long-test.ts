@@ -75,7 +75,7 @@ test("a cluster of version 0.1.0 is upgraded node by node under load, also after
     await upgraded.start("--listen", old.address);
     nodes[at] = upgraded;
     const before = new Map(load.acknowledged);
-    await until(`writes go on with the new ${id}`, async () =>
+    await until(`writes continue with the new ${id}`, async () =>
       [...before].every(([key, value]) => (load.acknowledged.get(key) ?? 0) > value),
     );
     await until(`${id} has caught up`, async () => {

@@ -164,7 +164,7 @@ export class LogFile {
     const base = records.base.index;
     writer.write(frame.finish(writer.sequence), records.lastIndex, (error) => {
       frame.clear();
-      // The disk goes on while the write is reported.
+      // The disk keeps working while the write is reported.
       this.#finish(error);
       if (error !== null || this.#hasFailed) return;
       if (lastId > 0) this.#options.onPersisted(lastId);

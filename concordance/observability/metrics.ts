@@ -51,7 +51,7 @@ export class NodeMetrics {
     this.#gauges(registers);
   }
 
-  /** @param refusal error code or HTTP status, or null on success */
+  /** @param rejection error code or HTTP status, or null on success */
   answered(surface: Surface, call: string, refusal: string | null, ms: number): void {
     const series = this.#seriesOf(surface, call);
     series.observe(ms / 1000);

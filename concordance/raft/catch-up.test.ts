@@ -32,12 +32,12 @@ class Load {
       const length = Math.min(WRITTEN, 64 - lab.node("a").waiting.proposals.length);
       lab.propose("a", ...Array.from({ length }, (_, at) => `during ${this.#written + at}`));
       this.#written += length;
-      const mail = lab.mail;
-      lab.mail = [];
-      for (const message of mail) if (passes(message)) lab.input(message.to, { kind: "message", message });
+      const messages = lab.inFlight;
+      lab.inFlight = [];
+      for (const message of messages) if (passes(message)) lab.input(message.to, { kind: "message", message });
       lab.now += STEP_MS / 2;
-      const responses = lab.mail;
-      lab.mail = [];
+      const responses = lab.inFlight;
+      lab.inFlight = [];
       for (const message of responses) if (passes(message)) lab.input(message.to, { kind: "message", message });
       lab.tick("a", STEP_MS / 2);
     }

@@ -7,7 +7,7 @@ test("a leader sends entries before they are durable, but counts itself only aft
   lab.elect("a");
   lab.persists = false;
   lab.propose("a", "x");
-  expect(lab.mail.filter(({ kind }) => kind === "append_request").length).toBe(2);
+  expect(lab.inFlight.filter(({ kind }) => kind === "append_request").length).toBe(2);
   lab.persists = true;
   // Messages between the leader and one follower only.
   lab.nodes.delete("c");
@@ -50,7 +50,7 @@ test("a snapshot is not ahead of the log on the disk, and after twice the number
   expect(lab.node("a").applied).toBe(8);
 });
 
-test("a leader whose disk does not respond and that hands over to nobody goes on until its log is full", () => {
+test("a leader whose disk does not respond and that hands over to nobody continues until its log is full", () => {
   const options = { payloadBytes: (payload: unknown) => String(payload).length, snapshotThreshold: 3, maxLogBytes: 100_000 };
   const lab = withStalledLeader(options, "first");
   let slow = 0;
@@ -80,9 +80,9 @@ test("a follower acknowledges only durable entries", () => {
   lab.start("a", withLog(8));
   const message = { kind: "append_request", cluster: "lab", from: "b", to: "a", term: 8, prevIndex: 0, prevTerm: 0, commit: 0 } as const;
   lab.input("a", { kind: "message", message: { ...message, entries: entriesOf(8, 8) } });
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
   lab.input("a", { kind: "persisted", id: 1 });
-  expect(lab.mail).toMatchObject([{ kind: "append_response", match: 2 }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "append_response", match: 2 }]);
 });
 
 test("a write that is truncated before it completes makes nothing durable", () => {
@@ -138,7 +138,7 @@ test("a proposal of a former leader is superseded when another entry is committe
   const lab = new TestCluster(["a", "b", "c"]);
   lab.elect("a");
   lab.propose("a", "lost");
-  lab.mail = [];
+  lab.inFlight = [];
   lab.elect("b", ({ from, to }) => from !== "a" && to !== "a");
   expect(lab.outcomes("a")).toEqual([]);
   lab.tick("b", 50);

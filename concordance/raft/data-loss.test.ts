@@ -85,7 +85,7 @@ test("a forgotten vote is noticed", () => {
   lab.tick("b", 400);
   lab.deliver(({ kind, from, to }) => kind.startsWith("vote") && from !== "a" && to !== "a");
   expect(lab.node("b")).toMatchObject({ role: "leader", term: 2 });
-  lab.mail = [];
+  lab.inFlight = [];
   lab.start("c", before);
   lab.tick("b", 50);
   lab.deliver(without("a"));
@@ -104,7 +104,7 @@ test("a noticed loss outlasts a restart", () => {
 test("a restart with the complete folder is no loss, and neither are entries that another leader replaces", () => {
   const { lab } = cluster();
   lab.propose("a", "never committed", "neither");
-  lab.mail = [];
+  lab.inFlight = [];
   lab.start("a", folderOf(lab.node("a")));
   lab.elect("b", without("a"));
   lab.tick("b", 50);
@@ -196,7 +196,7 @@ test("a member that was removed without being informed neither votes nor starts 
     transfer: false,
   } as const;
   lab.input("a", { kind: "message", message: request });
-  expect(lab.mail).toMatchObject([{ kind: "vote_response", granted: false }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "vote_response", granted: false }]);
   const entry = { index: 4, term: 6, kind: "membership", payload: voters("a", "b", "z") } as const;
   const append = {
     kind: "append_request",

@@ -35,7 +35,7 @@ test("a node requests a timer at a random time within the election timeouts", ()
 test("a pre-vote changes no terms", () => {
   const lab = new TestCluster(["a", "b", "c"]);
   lab.tick("a", 400);
-  expect(lab.mail).toMatchObject([
+  expect(lab.inFlight).toMatchObject([
     { kind: "vote_request", pre: true, term: 1, to: "b" },
     { kind: "vote_request", pre: true, term: 1, to: "c" },
   ]);
@@ -78,7 +78,7 @@ test.each([
     const lab = new TestCluster([]);
     lab.start("a", withLog(5, 1, 3, 5));
     lab.input("a", { kind: "message", message: request({ pre, lastIndex, lastTerm }) });
-    expect(lab.mail).toMatchObject([{ kind: "vote_response", pre, granted, to: "b" }]);
+    expect(lab.inFlight).toMatchObject([{ kind: "vote_response", pre, granted, to: "b" }]);
   }
 });
 
@@ -86,7 +86,7 @@ test("a node votes once per term, but repeats the vote for the same candidate", 
   const lab = new TestCluster([]);
   lab.start("a", withLog(5, 1, 3, 5));
   for (const from of ["b", "c", "b"]) lab.input("a", { kind: "message", message: request({ from }) });
-  expect(lab.mail.map((message) => message.kind === "vote_response" && message.granted)).toEqual([true, false, true]);
+  expect(lab.inFlight.map((message) => message.kind === "vote_response" && message.granted)).toEqual([true, false, true]);
 });
 
 test("a vote is sent only when it and its term are durable", () => {
@@ -94,9 +94,9 @@ test("a vote is sent only when it and its term are durable", () => {
   lab.start("a", withLog(5, 1, 3, 5));
   const outputs = lab.input("a", { kind: "message", message: request({}) });
   expect(outputs).toContainEqual(expect.objectContaining({ kind: "persist", id: 1, hardState: { term: 6, vote: "b" } }));
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
   lab.input("a", { kind: "persisted", id: 1 });
-  expect(lab.mail).toMatchObject([{ kind: "vote_response", granted: true, term: 6 }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "vote_response", granted: true, term: 6 }]);
 });
 
 test("a candidate requests votes, and counts its own, only when its term is durable", () => {
@@ -104,10 +104,10 @@ test("a candidate requests votes, and counts its own, only when its term is dura
   lab.tick("a", 400);
   lab.deliver(({ to, kind }) => to === "b" || kind === "vote_response");
   expect(lab.node("a")).toMatchObject({ role: "candidate", term: 1 });
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
   expect(lab.node("a").votes.size).toBe(0);
   lab.input("a", { kind: "persisted", id: 1 });
-  expect(lab.mail.map(({ kind, to }) => [kind, to])).toEqual([
+  expect(lab.inFlight.map(({ kind, to }) => [kind, to])).toEqual([
     ["vote_request", "b"],
     ["vote_request", "c"],
   ]);
@@ -119,7 +119,7 @@ test("a node that hears a leader neither votes nor enters the candidate's term",
   const message = request({ from: "c", to: "b", term: 9, lastIndex: 9, lastTerm: 9 });
   lab.input("b", { kind: "message", message });
   expect(lab.node("b").term).toBe(1);
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
   lab.now += 150;
   lab.input("b", { kind: "message", message });
   expect(lab.node("b").term).toBe(9);
@@ -135,7 +135,7 @@ test("a leader that hears no majority for an election timeout steps down", () =>
   expect(lab.node("a").role).toBe("leader");
   for (let round = 0; round < 7; round += 1) {
     lab.tick("a", 50);
-    lab.mail = [];
+    lab.inFlight = [];
   }
   expect(lab.node("a")).toMatchObject({ role: "follower", leader: null, term: 1 });
 });
@@ -159,7 +159,7 @@ test("a node without a membership never starts an election", () => {
   lab.start("x");
   lab.tick("x", 10_000);
   expect(lab.node("x")).toMatchObject({ role: "follower", term: 0 });
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
 });
 
 test("a learner votes when asked but never starts an election", () => {
@@ -169,7 +169,7 @@ test("a learner votes when asked but never starts an election", () => {
   lab.tick("l", 1000);
   expect(lab.node("l").role).toBe("follower");
   lab.input("l", { kind: "message", message: request({ to: "l" }) });
-  expect(lab.mail).toMatchObject([{ kind: "vote_response", granted: true }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "vote_response", granted: true }]);
 });
 
 test("a candidate has a complete timeout after its pre-vote, and after its term is durable", () => {
@@ -190,7 +190,7 @@ test("a candidate has a complete timeout after its pre-vote, and after its term 
 function raiseFalseAlarm(lab: TestCluster, silence: number): void {
   lab.tick("c", silence);
   expect(lab.node("c").leader).toBeNull();
-  lab.mail = [];
+  lab.inFlight = [];
   lab.tick("a", 0);
   lab.deliver(({ from, to }) => from === "a" && to === "c");
   expect(lab.node("c").leader).toBe("a");

@@ -23,7 +23,7 @@ export interface Flaws {
   readonly leaderCountedBeforeDurable?: boolean;
   /** A membership stays in effect after its entry was truncated. */
   readonly membershipNotRolledBack?: boolean;
-  /** A node whose data folder was replaced by an older copy goes on as if it had everything. */
+  /** A node whose data folder was replaced by an older copy continues as if it had everything. */
   readonly dataLossIgnored?: boolean;
   /** A removed node adds itself again when it is restarted. */
   readonly removedNodeRejoins?: boolean;
@@ -37,7 +37,7 @@ export interface Flaws {
   readonly appliedOnlyWhenDurable?: boolean;
   /** Snapshots are taken of a state that is ahead of the durable log. */
   readonly stateSavedBeforeLog?: boolean;
-  /** A leader whose disk does not respond goes on leading. */
+  /** A leader whose disk does not respond keeps leading. */
   readonly stalledDiskKept?: boolean;
   /** Election timeouts stay short on a busy machine. */
   readonly timeoutsFixed?: boolean;

@@ -44,7 +44,7 @@ test("proposals that waited for room are rejected when the leader steps down", (
   lab.propose("a", ...large(12));
   const waiting = lab.node("a").waiting.proposals.map(({ id }) => id);
   expect(waiting.length).toBeGreaterThan(0);
-  lab.mail = [];
+  lab.inFlight = [];
   lab.elect("b", ({ from, to }) => from !== "a" && to !== "a");
   lab.tick("b", 50);
   lab.deliver();
@@ -55,9 +55,9 @@ test("unanswered appends to a follower are limited by their size", () => {
   const lab = new TestCluster(["a", "b", "c"], { options: { ...options, maxAppendEntries: 1, maxInflightBytes: 2_000 } });
   lab.elect("a");
   lab.propose("a", ...large(6));
-  expect(lab.mail.filter(({ kind, to }) => kind === "append_request" && to === "b")).toHaveLength(2);
+  expect(lab.inFlight.filter(({ kind, to }) => kind === "append_request" && to === "b")).toHaveLength(2);
   // All of them are lost. After a heartbeat, the follower reports what it lacks.
-  lab.mail = [];
+  lab.inFlight = [];
   lab.tick("a", 50);
   lab.deliver();
   expect(lab.node("b").log.lastIndex).toBe(7);

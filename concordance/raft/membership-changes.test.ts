@@ -53,19 +53,19 @@ test("a slow node is promoted only after a short round", () => {
   lab.start("d");
   change(lab, "a", add("d"));
   for (let late = 0; late < 3; late += 1) {
-    const mail = lab.mail;
-    lab.mail = [];
+    const messages = lab.inFlight;
+    lab.inFlight = [];
     lab.now += 200;
     lab.propose("a", `more ${late}`);
-    lab.mail = [...mail, ...lab.mail];
-    const held: typeof mail = [];
+    lab.inFlight = [...mail, ...lab.inFlight];
+    const held: typeof messages = [];
     lab.deliver((message) => {
       if (message.from === "d") held.push(message);
       return message.from !== "d";
     });
     lab.now += 200;
-    lab.mail = held;
-    const slow = lab.mail.shift();
+    lab.inFlight = held;
+    const slow = lab.inFlight.shift();
     if (slow !== undefined) lab.input("a", { kind: "message", message: slow });
     expect(roles(lab, "a")).toContain("d joining");
   }
@@ -82,14 +82,14 @@ test("a node whose first response was slow is promoted without further traffic i
   lab.elect("a");
   lab.start("d");
   change(lab, "a", add("d"));
-  const held: typeof lab.mail = [];
+  const held: typeof lab.inFlight = [];
   lab.deliver((message) => {
     if (message.from === "d") held.push(message);
     return message.from !== "d";
   });
   // A starting process occasionally takes longer than an election timeout.
   lab.now += 1_000;
-  lab.mail = held;
+  lab.inFlight = held;
   lab.deliver();
   expect(roles(lab, "a")).toContain("d voter");
 });
@@ -146,7 +146,7 @@ test("a truncated change is reverted", () => {
   const lab = new TestCluster(["a", "b", "c"]);
   lab.elect("a");
   change(lab, "a", remove("c"));
-  lab.mail = [];
+  lab.inFlight = [];
   expect(roles(lab, "a")).toEqual(["a voter", "b voter"]);
   lab.elect("b", ({ from, to }) => from !== "a" && to !== "a");
   lab.tick("b", 50);
@@ -200,10 +200,10 @@ test("a node whose removal is not committed may be needed to commit it, so it ca
   const lab = new TestCluster(["a", "b"]);
   lab.elect("a");
   change(lab, "a", remove("a"));
-  lab.mail = [];
+  lab.inFlight = [];
   for (let silent = 0; silent < 8; silent += 1) {
     lab.tick("a", 50);
-    lab.mail = [];
+    lab.inFlight = [];
   }
   expect(lab.node("a").role).toBe("follower");
   lab.tick("a", 400);

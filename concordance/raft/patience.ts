@@ -3,7 +3,7 @@ import { adaptsTimeouts } from "./rules.ts";
 import type { RaftState } from "./state.ts";
 
 /*
- * On a busy machine, processes wait for the processor longer than an election timeout. Followers would then replace a leader that is
+ * On a busy machine, processes wait for the CPU longer than an election timeout. Followers would then replace a leader that is
  * alive, again and again. A timeout that has proved too short is therefore doubled for a while.
  */
 

@@ -8,14 +8,14 @@ test("a read waits until a majority has confirmed the leader after its arrival",
   const lab = new TestCluster(["a", "b", "c"]);
   lab.elect("a");
   lab.tick("a", 50);
-  const earlier = lab.mail;
-  lab.mail = [];
+  const earlier = lab.inFlight;
+  lab.inFlight = [];
   read(lab, "a", "r");
-  const later = lab.mail;
-  lab.mail = [...earlier];
+  const later = lab.inFlight;
+  lab.inFlight = [...earlier];
   lab.deliver();
   expect(ready(lab, "a")).toEqual([]);
-  lab.mail = later;
+  lab.inFlight = later;
   lab.deliver(({ from, to }) => from !== "c" && to !== "c");
   expect(ready(lab, "a")).toEqual(["r"]);
 });
@@ -26,7 +26,7 @@ test("reads that arrive during a round share the next one", () => {
   read(lab, "a", "r1");
   read(lab, "a", "r2");
   read(lab, "a", "r3");
-  expect(lab.mail.length).toBe(2);
+  expect(lab.inFlight.length).toBe(2);
   lab.deliver();
   expect(lab.outputsOf("a", "reads_ready").map(({ ids }) => ids)).toEqual([["r1"], ["r2", "r3"]]);
 });
@@ -76,7 +76,7 @@ test("a follower repeats a lost read request", () => {
   const lab = new TestCluster(["a", "b", "c"]);
   lab.elect("a");
   read(lab, "b", "r");
-  lab.mail = [];
+  lab.inFlight = [];
   lab.tick("a", 50);
   lab.deliver();
   expect(ready(lab, "b")).toEqual(["r"]);
@@ -97,7 +97,7 @@ test("a read fails at once without a leader, and when the leader changes", () =>
   expect(lab.outputsOf("b", "reads_failed")).toEqual([{ kind: "reads_failed", ids: ["r1"] }]);
   lab.elect("a");
   read(lab, "b", "r2");
-  lab.mail = [];
+  lab.inFlight = [];
   lab.elect("c", ({ from, to }) => from !== "a" && to !== "a");
   expect(lab.outputsOf("b", "reads_failed").at(-1)).toEqual({ kind: "reads_failed", ids: ["r2"] });
 });

@@ -83,7 +83,7 @@ test.each([
   const sent = entries.map((index) => ({ index, term: 8, kind: "noop", payload: null }) as const);
   lab.input("a", { kind: "message", message: append({ prevIndex, prevTerm, entries: sent }) });
   expect(shape(lab.node("a"))).toBe(after);
-  expect(lab.mail).toMatchObject([{ kind: "append_response", match }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "append_response", match }]);
 });
 
 test("a delayed append removes nothing from the log", () => {
@@ -118,7 +118,7 @@ test("appends are sent without waiting, in parts, up to the window", () => {
   lab.elect("a");
   lab.propose("a", ...Array.from({ length: 11 }, (_, index) => `p${index}`));
   const toB = () =>
-    lab.mail.flatMap((message) => (message.kind === "append_request" && message.to === "b" ? [message.entries.length] : []));
+    lab.inFlight.flatMap((message) => (message.kind === "append_request" && message.to === "b" ? [message.entries.length] : []));
   expect(toB()).toEqual([2, 2, 2]);
   lab.deliver();
   expect(lab.applied("b").length).toBe(12);
@@ -128,7 +128,7 @@ test("an append ends with the entry that reaches its maximum size", () => {
   const lab = new TestCluster(["a", "b"], { options: { maxAppendBytes: 10, payloadBytes: (payload) => String(payload).length } });
   lab.elect("a");
   lab.propose("a", "1234", "5678", "90", "1234567890123", "x");
-  expect(lab.mail.map((message) => message.kind === "append_request" && message.entries.map(({ payload }) => payload))).toEqual([
+  expect(lab.inFlight.map((message) => message.kind === "append_request" && message.entries.map(({ payload }) => payload))).toEqual([
     ["1234", "5678", "90"],
     ["1234567890123"],
     ["x"],
@@ -139,7 +139,7 @@ test("lost appends are repeated after a heartbeat response", () => {
   const lab = new TestCluster(["a", "b", "c"]);
   lab.elect("a");
   lab.propose("a", "lost");
-  lab.mail = [];
+  lab.inFlight = [];
   expect(lab.node("a").commit).toBe(1);
   lab.tick("a", 50);
   lab.deliver();
@@ -152,7 +152,7 @@ test("an unreachable follower is probed before further entries are sent", () => 
   lab.input("a", { kind: "unreachable", peer: "b" });
   lab.propose("a", "one");
   lab.propose("a", "two");
-  expect(lab.mail.filter(({ to }) => to === "b").length).toBe(1);
+  expect(lab.inFlight.filter(({ to }) => to === "b").length).toBe(1);
   lab.deliver();
   expect(lab.applied("b").length).toBe(3);
 });
@@ -163,7 +163,7 @@ test("entries that a follower has but not yet stored are not sent again after a 
   lab.persists = false;
   const stored = lab.node("a").log.lastIndex;
   lab.propose("a", ..."123456");
-  const appends = lab.mail.splice(0);
+  const appends = lab.inFlight.splice(0);
   // The fifth append is late, so that the sixth is rejected. The first four are not durable yet.
   for (const at of [0, 1, 2, 3, 5, 4]) lab.input("b", { kind: "message", message: appends[at] as Message });
   const written = lab.outputsOf("b", "persist");

@@ -45,7 +45,7 @@ export function correctsAddresses({ flaws }: RaftState): boolean {
   return flaws.addressNotCorrected !== true;
 }
 
-/** A new member needs an address of its own. Otherwise, two members would be reached at the same place. */
+/** A new member needs its own address. Otherwise, two members would be reached at the same place. */
 export function keepsAddressesApart({ flaws }: RaftState): boolean {
   return flaws.addressTakenTwice !== true;
 }

@@ -5,7 +5,7 @@ import type { RaftState } from "./state.ts";
 
 /*
  * Proposals are slowed down so that a follower that is behind can reach the end of the log. One that is slower than the clients
- * would slow them down for good. After a limited time it is therefore given up: the log is no longer kept for it, and it receives
+ * would slow them down permanently. After a limited time it is therefore given up: the log is no longer kept for it, and it receives
  * a snapshot again when it needs one.
  */
 

@@ -19,7 +19,7 @@ function sendChunks(lab: TestCluster, outputs: ReturnType<TestCluster["input"]>,
   for (const output of outputs) {
     if (output.kind !== "send_snapshot_chunk") continue;
     const end = Math.min(size, output.message.offset + chunk);
-    lab.mail.push({ ...output.message, data: `${output.message.offset}-${end}`, done: end === size });
+    lab.inFlight.push({ ...output.message, data: `${output.message.offset}-${end}`, done: end === size });
   }
 }
 
@@ -28,7 +28,7 @@ const written = (lab: TestCluster, nextOffset: number, valid = true) =>
 
 /** Delivers messages and sends requested chunks until nothing is left. */
 function exchange(lab: TestCluster): void {
-  for (let message = lab.mail.shift(); message !== undefined; message = lab.mail.shift()) {
+  for (let message = lab.inFlight.shift(); message !== undefined; message = lab.inFlight.shift()) {
     sendChunks(lab, lab.input(message.to, { kind: "message", message }));
   }
 }
@@ -75,7 +75,7 @@ test("a lost chunk is repeated, and the transfer continues", () => {
   sendChunks(lab, lab.tick("a", 50));
   exchange(lab);
   written(lab, 4);
-  lab.mail = [];
+  lab.inFlight = [];
   for (let round = 0; round < 6; round += 1) {
     sendChunks(lab, lab.tick("a", 50));
     lab.tick("b", 0);
@@ -113,9 +113,9 @@ test("a deleted snapshot is replaced by the newest one", () => {
 /** Commits entries and takes a snapshot of them, without c. */
 function writeOn(lab: TestCluster, ...payloads: readonly string[]): void {
   lab.propose("a", ...payloads);
-  const toC = lab.mail.filter(({ to }) => to === "c");
+  const toC = lab.inFlight.filter(({ to }) => to === "c");
   lab.deliver(({ from, to }) => from !== "c" && to !== "c");
-  lab.mail = toC;
+  lab.inFlight = toC;
   lab.input("a", { kind: "snapshot_taken", index: lab.node("a").applied });
 }
 
@@ -187,10 +187,10 @@ test("a snapshot never replaces a newer state", () => {
   lab.start("a", withLog(8, 1, 2, 3));
   const heartbeat = { kind: "heartbeat", cluster: "lab", from: "b", to: "a", term: 8, commit: 3, round: 1 } as const;
   lab.input("a", { kind: "message", message: heartbeat });
-  lab.mail = [];
+  lab.inFlight = [];
   lab.input("a", { kind: "message", message: chunk(2, 2) });
   expect(lab.outputsOf("a", "write_snapshot_chunk")).toEqual([]);
-  expect(lab.mail).toMatchObject([{ kind: "append_response", match: 3 }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "append_response", match: 3 }]);
 });
 
 test("a snapshot whose content is in the log only advances the commit index", () => {
@@ -209,11 +209,11 @@ test("a snapshot that conflicts with the log replaces all of it, and its members
   expect(outputs).toContainEqual(expect.objectContaining({ kind: "persist", snapshot: chunk(2, 7).snapshot, entries: [] }));
   expect(lab.node("a").memberships.current).toEqual(voters("a", "b", "z"));
   // It is neither acknowledged nor restored before it is durable.
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
   expect(lab.outputsOf("a", "restore")).toEqual([]);
   lab.input("a", { kind: "persisted", id: 1 });
   expect(lab.outputsOf("a", "restore").length).toBe(1);
-  expect(lab.mail).toMatchObject([{ kind: "append_response", match: 2 }]);
+  expect(lab.inFlight).toMatchObject([{ kind: "append_response", match: 2 }]);
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 /** Delivers all messages. Only the disks of `b` and `c` respond. */
 function deliver(lab: TestCluster): void {
-  while (lab.mail.length > 0) {
+  while (lab.inFlight.length > 0) {
     lab.deliver();
     for (const id of ["b", "c"]) lab.input(id, { kind: "persisted", id: lab.outputsOf(id, "persist").at(-1)?.id ?? 0 });
   }

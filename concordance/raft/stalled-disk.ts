@@ -7,7 +7,7 @@ import { onTransfer } from "./transfer.ts";
 const PATIENCE_MS = 1_000;
 
 /**
- * Transfers leadership to another node if the disk of the leader does not respond, while a majority goes on without it. Nothing can
+ * Transfers leadership to another node if the disk of the leader does not respond, while a majority continues without it. Nothing can
  * be deleted from the leader's log meanwhile, so that it would soon be full and writes would stop. Repeats that until it succeeds.
  */
 export function leaveStalledDisk(raft: RaftState): void {

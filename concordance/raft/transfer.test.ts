@@ -16,9 +16,9 @@ test("the target receives all entries before it is asked to take over", () => {
   const lab = new TestCluster(["a", "b", "c"]);
   lab.elect("a");
   lab.propose("a", "x");
-  lab.mail = [];
+  lab.inFlight = [];
   transfer(lab, "b");
-  expect(lab.mail).toEqual([]);
+  expect(lab.inFlight).toEqual([]);
   lab.tick("a", 50);
   lab.deliver();
   expect(lab.node("b")).toMatchObject({ role: "leader" });

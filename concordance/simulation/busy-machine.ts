@@ -8,11 +8,11 @@ const LEARNING_MS = 10_000;
 const STEADY_MS = 4000;
 /** Number of elections in the steady time. A node may still learn. With fixed timeouts there are five or more. */
 const MAX_ELECTIONS = 3;
-/** Time for which a process waits for the processor, and for which it then runs, in ms. Waits are longer than election timeouts. */
+/** Time for which a process waits for the CPU, and for which it then runs, in ms. Waits are longer than election timeouts. */
 const WAIT_MS = [20, 300] as const;
 const RUN_MS = [5, 60] as const;
 
-/** Checks that elections become rare although disks are slow, and processes wait for the processor again and again. */
+/** Checks that elections become rare although disks are slow, and processes wait for the CPU again and again. */
 export function checkBusyMachine(cluster: Cluster, random: Random): void {
   const { timeline } = cluster.around;
   const end = timeline.now + LEARNING_MS + STEADY_MS;

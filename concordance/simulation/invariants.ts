@@ -164,7 +164,7 @@ export class Invariants {
     }
   }
 
-  /** Members may swap their addresses, but a new one has an address of its own. */
+  /** Members may swap their addresses, but a new one has its own address. */
   #checkNewMembers({ id: leader, memberships: { current } }: RaftState, { membership }: Before): void {
     if (current === membership) return;
     for (const { id, address } of current) {

@@ -92,7 +92,7 @@ export function simulate(seed: number, { flaw, faults: only, log }: RunOptions =
   try {
     for (const host of cluster.hosts) cluster.start(host);
     const clients = Array.from({ length: scenario.clients }, () => new Client(timeline, random, history, scenario, () => cluster.hosts));
-    // With random numbers of its own, so that it does not change the choices of all others.
+    // With its own random numbers, so that it does not change the choices of all others.
     new Poller(timeline, new Random(seed), () => cluster.hosts, flaw !== "cursorNotWaitedFor");
     expireRegularly(cluster);
     faults = new Faults(cluster, scenario);
@@ -100,7 +100,7 @@ export function simulate(seed: number, { flaw, faults: only, log }: RunOptions =
     faults.stop();
     checkSettled(cluster, clients, history, canCatchUp(scenario));
     checkRestores(cluster);
-    // With random numbers of its own, like the poller.
+    // With its own random numbers, like the poller.
     if (hasUsualTimeouts(scenario) && new Random(seed).chance(BUSY_SHARE)) checkBusyMachine(cluster, new Random(seed));
     ({ broken, undecided } = checkLinearizability(history));
   } catch (error) {
@@ -164,7 +164,7 @@ function checkSettled(cluster: Cluster, clients: readonly Client[], { lifetimes 
   }
 }
 
-/** Checks that a write is committed. Like a client, repeats it when it is refused. @param leader returns the node to write to */
+/** Checks that a write is committed. Like a client, repeats it when it is rejected. @param leader returns the node to write to */
 function checkWrite(leader: () => Host | undefined, { around: { timeline } }: Cluster): void {
   const end = timeline.now + REST_MS / 4;
   let written = false;
@@ -237,7 +237,7 @@ function writeUntil(end: number, cluster: Cluster): void {
 /** Entries by which a node that has caught up may lag while others write. */
 const LAG = 60;
 
-/** Goes on writing while nodes lag behind, as long as the lag becomes smaller. */
+/** Keeps writing while nodes lag behind, as long as the lag becomes smaller. */
 function catchUp(cluster: Cluster, { raft }: Host): void {
   const { timeline } = cluster.around;
   const lag = () => {

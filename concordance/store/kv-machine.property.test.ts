@@ -99,7 +99,7 @@ test("the pages of changes form the complete change log and split no revision", 
           let at = since;
           for (let more = true; more; ) {
             const page = machine.changesSince(at, { limit, ...(namespace === undefined ? {} : { namespace }) });
-            if (page.kind === "compacted") throw new Error("The cursor of a page was refused.");
+            if (page.kind === "compacted") throw new Error("The cursor of a page was rejected.");
             const last = page.changes.at(-1)?.revision;
             expect(page.changes.filter(({ revision }) => revision !== last).length).toBeLessThan(limit);
             found.push(...page.changes);

@@ -7,7 +7,7 @@ export type RecordId = number;
 /** Chunks grow from the smallest to the largest size, so that a small store takes little memory. */
 const SMALLEST_CHUNK = 1024;
 const LARGEST_CHUNK = 2 ** 20;
-/** Size from which a record gets a chunk of its own, so that little space stays unused at the end of chunks. */
+/** Size from which a record gets its own chunk, so that little space stays unused at the end of chunks. */
 const LARGE_RECORD = LARGEST_CHUNK / 8;
 /** Records begin at multiples of this. Their places are numbers that consist of a chunk and an offset in these units. */
 const ALIGNMENT = 8;

@@ -23,7 +23,7 @@ test.each(DRIVERS)(
   TIMEOUT_MS,
 );
 
-test("every scenario says what must hold, in words of its own", () => {
+test("every scenario says what must hold, in its own words", () => {
   const titles = readScenarios([]).map(({ title }) => title);
   expect(new Set(titles).size).toBe(titles.length);
   expect(titles.length).toBeGreaterThanOrEqual(25);
@@ -36,7 +36,7 @@ test("no scenario plays what it does not look at: each ends with something that 
   }
 });
 
-test("a command line that does not say what to do is refused", async () => {
+test("a command line that does not say what to do is rejected", async () => {
   await expect(runSuite("", "--only", "gap")).rejects.toThrow("Usage");
   await expect(runSuite("x", "--only", "no-such-scenario")).rejects.toThrow("No scenario");
   await expect(runSuite("x", "--jobs", "none")).rejects.toThrow("Usage");

@@ -128,7 +128,7 @@ test("an exception that is covered, or of something that is not there, is a gap 
   ]);
 });
 
-test("the table has every thing of the spec in a row of its own", () => {
+test("the table has every thing of the spec in its own row", () => {
   const covered = coverageOf(document, []);
   const rows = tableOf(covered, [])
     .split("\n")

@@ -97,7 +97,7 @@ test("every example of a message is one, by the document's own schema", () => {
   }
 });
 
-test("every message has an answer of its own and the error", () => {
+test("every message has its own answer and the error", () => {
   const received = Object.entries(DOCUMENT.operations).filter(([name]) => name.startsWith("receive"));
   expect(received.length).toBeGreaterThan(20);
   for (const [name, { reply }] of received) {

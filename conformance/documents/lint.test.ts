@@ -30,7 +30,7 @@ test.each([...OPENAPI, ...documentsIn("asyncapi")])("Spectral has nothing to say
   expect(stdout).toMatch(/^No results/);
 });
 
-test("the linters are not blind: a document without a summary and an answer is refused", async () => {
+test("the linters are not blind: a document without a summary and an answer is rejected", async () => {
   const spoilt = join("testing", "spoilt-openapi.json");
   const redocly = await runScript(REDOCLY, "lint", "--format", "json", spoilt);
   expect((JSON.parse(redocly.stdout) as { totals: { errors: number } }).totals.errors).toBeGreaterThan(0);

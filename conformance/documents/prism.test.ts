@@ -175,7 +175,7 @@ test("the gateway keeps its OpenAPI document on every endpoint, in success and i
   await rest.expect(200, `GET ${RUN}`, [String(run["id"])]);
   await rest.expect(404, `POST ${RUN}/cancel`, [NOWHERE]);
   await rest.expect(404, `POST ${RUN}/steps/{step}/decide`, [NOWHERE, "work"], { body: { approved: true } });
-  const steps = ["first", "second"].map((name) => ({ type: "approval", name, question: "Go on?" }));
+  const steps = ["first", "second"].map((name) => ({ type: "approval", name, question: "Continue?" }));
   const { body: asking } = await rest.expect(201, "POST /api/v1/automations", [], { body: { ...newAutomation, prompt: undefined, steps } });
   const askingId = String(asking["id"]);
   const runId = String((await rest.expect(202, `POST ${AUTOMATION}/run`, [askingId])).body["id"]);

@@ -15,7 +15,7 @@ function changedBodies(concerns: (request: PassedRequest) => boolean, change: (b
 /** Servers that violate the requirements for automations. */
 export const AUTOMATION_MUTANTS: readonly Mutant[] = [
   onHttp(
-    { name: "run-never-ends", rule: "REST-AUTOMATION-1", about: "Reports that runs go on when their turn has ended." },
+    { name: "run-never-ends", rule: "REST-AUTOMATION-1", about: "Reports that runs continue when their turn has ended." },
     changedBodies(
       ({ path }) => path.startsWith("/api/v1/automation-runs/"),
       (body) => changed(body, { status: "running" }),
@@ -47,7 +47,7 @@ export const AUTOMATION_MUTANTS: readonly Mutant[] = [
     ),
   ),
   onHttp(
-    { name: "decides-itself", rule: "REST-AUTOMATION-6", about: "Goes on without the decision of a person." },
+    { name: "decides-itself", rule: "REST-AUTOMATION-6", about: "Continues without the decision of a person." },
     changedBodies(
       ({ path }) => path.startsWith("/api/v1/automation-runs/"),
       (body) => (body["status"] === "waiting" ? changed(body, { status: "running" }) : body),

@@ -4,7 +4,7 @@ import { changed, onHttp, onServerFrame } from "./tamper.ts";
 const CONTENT = /^\/api\/v1\/files\/[^/]+\/content$/;
 const LINKS = "/api/v1/links/";
 
-/** Servers that violate the requirements for uploaded files, and for restoring files and taking back turns. */
+/** Servers that violate the requirements for uploaded files, and for restoring files and rewinding turns. */
 export const UPLOAD_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "ranges-ignored", rule: "REST-UPLOAD-1", about: "Returns the whole file instead of the requested part." }, () => ({
     request(request) {
@@ -43,7 +43,7 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
       request.headers["upload-length"] === "3" ? { ...request, headers: { ...request.headers, "upload-length": "0" } } : request,
   })),
   onServerFrame(
-    { name: "rewind-keeps-the-files", rule: "WS-REWIND-1", about: "Files keep their content when turns are taken back." },
+    { name: "rewind-keeps-the-files", rule: "WS-REWIND-1", about: "Files keep their content when turns are rewound." },
     (frame) => (frame["type"] === "file_content" && frame["content"] === "one" ? changed(frame, { content: "two" }) : frame),
   ),
   onServerFrame({ name: "rewind-while-busy", rule: "WS-REWIND-2", about: "Reports another error while a turn runs." }, (frame) =>

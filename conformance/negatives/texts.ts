@@ -53,7 +53,7 @@ export function textFor(schema: JsonSchema): string {
   return found;
 }
 
-/** Beginnings and ends of texts whose pattern requires one. */
+/** Prefixes and suffixes of texts whose pattern requires one. */
 const FRAMES = [
   ["", ":4100"],
   ["", "@example.com"],

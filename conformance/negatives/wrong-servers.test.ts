@@ -59,7 +59,7 @@ async function verdictsOf(url: string, cases: readonly Case[]): Promise<CaseResu
   return [...new Set(verdicts.map(({ verdict }) => verdict))];
 }
 
-test("what is right passes, and refusing what is allowed does not", async () => {
+test("what is right passes, and rejecting what is allowed does not", async () => {
   const url = await wrongGateway(right);
   expect(await verdictsOf(url, REFUSED)).toEqual(["passed"]);
   expect(await verdictsOf(url, ACCEPTED)).toEqual(["failed"]);
@@ -76,7 +76,7 @@ test.each<[string, (frame: Frame) => Frame | "close"]>([
   expect(await verdictsOf(await wrongGateway(answer), REFUSED)).toEqual(["failed"]);
 });
 
-test("a gateway that refuses, and then hears nothing any more, fails", async () => {
+test("a gateway that rejects, and then hears nothing any more, fails", async () => {
   const url = await serveSocket((frame) => {
     if (frame === null) return { type: "authenticated" };
     return frame["type"] === "ping" ? "close" : right(frame);
@@ -97,7 +97,7 @@ test.each<[string, Frame, CaseResult["verdict"]]>([
   ["another number", { code: -32600, data: { code: "INVALID_REQUEST", details: DETAILS } }, "failed"],
   ["another name", { code: -32602, data: { code: "NOT_FOUND", details: DETAILS } }, "failed"],
   ["no name", { code: -32602 }, "failed"],
-])("a node that refuses a call with %s: %s", async (_name, error, verdict) => {
+])("a node that rejects a call with %s: %s", async (_name, error, verdict) => {
   const url = await serveSocket((frame) => {
     if (frame === null) return { jsonrpc: "2.0", method: "hello", params: {} };
     const { id, method } = frame;

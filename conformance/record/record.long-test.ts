@@ -97,7 +97,7 @@ test("a recording ends by itself when as many connections have ended as it was a
   });
 });
 
-test("what a server refuses reaches the client, and the trace, as it is", async () => {
+test("what a server rejects reaches the client, and the trace, as it is", async () => {
   const out = join(folder, "refused.ndjson");
   const { child, url, ended } = await recorder("--out", out);
   const refused = await fetch(`${url}/ws`, { headers: { connection: "close" } });

@@ -75,7 +75,7 @@ export class StartedServers implements TargetServers {
       stranger: { user: "owner", tenant: `${tenant}-2` },
       /** Operator of a gateway whose `OPERATORS` is `operator`, from a tenant that nobody else uses. */
       operator: { user: "operator", tenant: `${tenant}-4` },
-      /** Owner of a tenant of their own, with the longest allowed `sub`. */
+      /** Owner of their own tenant, with the longest allowed `sub`. */
       "long-name": { user: "n".repeat(255), tenant: `${tenant}-3` },
       expired: { user: "owner", tenant, expiresIn: -60 },
       endless: { user: "owner", tenant, expiresIn: null },

@@ -37,7 +37,7 @@ export class StartedTarget implements Target {
   readonly #options: StartedOptions;
   readonly #issuer: Issuer;
   readonly #folder: TemporaryFolder;
-  /** Shared by all checks that do not need servers of their own. */
+  /** Shared by all checks that do not need their own servers. */
   readonly #cluster: Lazy<ConcordanceCluster>;
   readonly #gateway: Lazy<GatewayServer>;
   #lastNumber = 0;

@@ -7,11 +7,11 @@ export class MissingPrerequisite extends Error {
 
 /** Requirements of a check in addition to a running server. */
 export interface Needs {
-  /** Requires a gateway of its own with this environment. */
+  /** Requires its own gateway with this environment. */
   env?: Record<string, string>;
   /** Requires killing or stopping the server. */
   restarts?: boolean;
-  /** Requires a Concordance cluster of its own with this number of nodes. */
+  /** Requires its own Concordance cluster with this number of nodes. */
   nodes?: number;
 }
 

@@ -13,11 +13,11 @@ export interface TraceHeader {
   covers: string[];
   /** Limits of the spec that the trace exercises. */
   limits?: string[];
-  /** Requires a server of its own with this environment. */
+  /** Requires its own server with this environment. */
   env?: Record<string, string>;
   /** Kills or stops the server, and therefore requires one of its own. */
   restarts?: boolean;
-  /** Requires a Concordance cluster of its own with this number of nodes. By default, traces share one. */
+  /** Requires its own Concordance cluster with this number of nodes. By default, traces share one. */
   nodes?: number;
   /** Types of frames to ignore in addition to heartbeats. An empty list ignores nothing. */
   ignore?: string[];

@@ -4,7 +4,7 @@ import { listen, pageServer } from "../shared/page-server.ts";
 import { sample } from "./sample.ts";
 
 const Sample = defineEvent("sample", {
-  schema: z.object({ processor: z.number(), memory: z.number(), delayMs: z.number(), heapMiB: z.number() }),
+  schema: z.object({ cpu: z.number(), memory: z.number(), delayMs: z.number(), heapMiB: z.number() }),
   history: { enabled: true, limit: 60 },
 });
 

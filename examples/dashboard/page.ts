@@ -8,7 +8,7 @@ type Sample = OutputOf<App["definitions"]["machine"], "sample">;
 const SHOWN = 60;
 /** `scale` is the least value at the top of a chart. */
 const CHARTS = [
-  { field: "processor", title: "Processor", unit: "%", scale: 100 },
+  { field: "cpu", title: "CPU", unit: "%", scale: 100 },
   { field: "memory", title: "Memory in use", unit: "%", scale: 100 },
   { field: "delayMs", title: "Longest delay of the event loop", unit: "ms", scale: 10 },
   { field: "heapMiB", title: "Heap of this server", unit: "MiB", scale: 50 },

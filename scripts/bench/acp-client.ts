@@ -40,7 +40,7 @@ export class AcpClient {
       this.#waiting.set(id, resolve);
       this.#send(JSON.stringify({ jsonrpc: "2.0", id, method, params }));
     });
-    if (error !== undefined) throw new Error(`${method} was refused: ${JSON.stringify(error)}`);
+    if (error !== undefined) throw new Error(`${method} was rejected: ${JSON.stringify(error)}`);
     return result;
   }
 

@@ -23,7 +23,7 @@ export class MeasuredPage {
     this.#devtools = devtools;
   }
 
-  /** Opens an empty page in a browser profile of its own. */
+  /** Opens an empty page in its own browser profile. */
   static async open(browser: Browser): Promise<MeasuredPage> {
     const context = await browser.newContext({ viewport: VIEWPORT });
     const page = await context.newPage();
@@ -49,8 +49,8 @@ export class MeasuredPage {
     });
   }
 
-  /** Returns the processor time that the page has used so far, in ms. Other programs do not change it, as they do the time that passes. */
-  async processorMs(): Promise<number> {
+  /** Returns the CPU time that the page has used so far, in ms. Other programs do not change it, as they do the time that passes. */
+  async cpuMs(): Promise<number> {
     return (await this.#metric("TaskDuration")) * 1000;
   }
 
@@ -72,7 +72,7 @@ export class MeasuredPage {
     return usedSize;
   }
 
-  /** Returns the processor time of each frame that is drawn while a function runs, in ms. */
+  /** Returns the CPU time of each frame that is drawn while a function runs, in ms. */
   async frames(run: () => Promise<unknown>): Promise<number[]> {
     await this.#browser.startTracing(this.page, { categories: ["devtools.timeline", "disabled-by-default-devtools.timeline"] });
     await run();
@@ -97,12 +97,12 @@ export interface TraceEvent {
   readonly tid: number;
   readonly ts: number;
   readonly dur?: number;
-  /** Processor time. */
+  /** CPU time. */
   readonly tdur?: number;
   readonly args: { readonly name?: string };
 }
 
-/** Returns the processor time of each frame in ms: of all tasks of the page's main thread from one frame to the next. Pure. */
+/** Returns the CPU time of each frame in ms: of all tasks of the page's main thread from one frame to the next. Pure. */
 export function frameTimes(events: readonly TraceEvent[]): number[] {
   const commits = events.filter(({ name }) => name === "Commit").sort((one, other) => one.ts - other.ts);
   const main = commits[0];

@@ -12,7 +12,7 @@ const WORDS = 100_000;
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 const BEGINNING = Date.UTC(2025, 0);
 
-/** Queries for the texts: common and rare words, beginnings, inner parts, code, Chinese, a phrase, and filters. */
+/** Queries for the texts: common and rare words, prefixes, inner parts, code, Chinese, a phrase, and filters. */
 export const QUERIES: readonly string[] = [
   "q=the",
   "q=a",

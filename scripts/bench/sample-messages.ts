@@ -14,7 +14,7 @@ export const SAMPLE_MESSAGES: readonly AnyClientMessage[] = [
     name: "Fix the login form",
     metadata: { ticket: "WEB-42", labels: ["bug", "ui"] },
   },
-  { type: "rename_session", ref, sessionId, name: "Fix the login form for good" },
+  { type: "rename_session", ref, sessionId, name: "Fix the flaky login form" },
   { type: "archive_session", ref, sessionId },
   { type: "unarchive_session", ref, sessionId },
   { type: "delete_session", ref, sessionId },

@@ -28,7 +28,7 @@ const PROBE_MS = 500;
 const ANSWER_MS = 3000;
 
 /**
- * Passes each TCP connection to the next gateway that is ready, and to another one if that refuses it. If none is ready, it tries the
+ * Passes each TCP connection to the next gateway that is ready, and to another one if that rejects it. If none is ready, it tries the
  * others, so that clients get the error of a gateway.
  */
 export async function startBalancer(options: BalancerOptions): Promise<Balancer> {

@@ -82,7 +82,7 @@ export class LocalCluster {
     while (this.#children.has(number)) number++;
     const own = { PORT: String(port === 0 ? 0 : port + number), DATA_DIR: join(this.folder, `gateway-${number}`) };
     const env = { ...process.env, ...this.env, ...own, HOST: "127.0.0.1", PEER_HOST: "", PEER_PORT: "", PEER_URL: "" };
-    // In a process group of its own, so that Ctrl-C is handled here first.
+    // In its own process group, so that Ctrl-C is handled here first.
     const child = spawn(process.execPath, [GATEWAY], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
     this.#children.set(number, child);
     const ended = once(child, "exit").finally(() => this.#children.delete(number));

@@ -32,7 +32,7 @@ export function postgresPrograms(): string {
   return found;
 }
 
-/** Returns the user as whom PostgreSQL runs, because it refuses to run as root. */
+/** Returns the user as whom PostgreSQL runs, because it does not run as root. */
 function account(): { uid?: number; gid?: number } {
   if (process.getuid?.() !== 0) return {};
   const id = (option: string) => Number(execFileSync("id", [option, "nobody"], { encoding: "utf8" }));
@@ -116,7 +116,7 @@ export class Postgres {
     };
     const all = Object.entries({ ...settings, fsync: this.#isDurable });
     const args = ["-D", this.folder, ...all.flatMap(([name, value]) => ["-c", `${name}=${value}`])];
-    // In a process group of its own, so that Ctrl-C reaches the gateways first.
+    // In its own process group, so that Ctrl-C reaches the gateways first.
     const child = spawn(join(postgresPrograms(), "postgres"), args, { ...this.#as, stdio: ["ignore", "ignore", "pipe"], detached: true });
     this.#child = child;
     const end = () => child.kill("SIGQUIT");
@@ -163,7 +163,7 @@ export class Postgres {
   }
 }
 
-/** Runs a statement on a connection of its own. */
+/** Runs a statement on its own connection. */
 export async function queryOnce<Row>(url: string, sql: string, params: readonly unknown[] = []): Promise<Row[]> {
   const client = new pg.Client(url);
   await client.connect();

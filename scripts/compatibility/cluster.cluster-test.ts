@@ -10,7 +10,7 @@ import { postgresPrograms } from "../cluster/postgres.ts";
 import { expectData } from "./expect-data.ts";
 import { RELEASED, releasesWith } from "./releases.ts";
 
-test("the data folder of the first release moves into a cluster whole, and its sessions go on", async () => {
+test("the data folder of the first release moves into a cluster whole, and its sessions continue", async () => {
   const dataDir = await temporaryFolder();
   await cp(new URL("0.1.0/folder/", RELEASED), dataDir, { recursive: true });
   const cluster = await startTestCluster();
@@ -18,7 +18,7 @@ test("the data folder of the first release moves into a cluster whole, and its s
   await expectData((await cluster.start()).url, "0.1.0");
 });
 
-test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole, and its sessions go on", async (version) => {
+test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole, and its sessions continue", async (version) => {
   const cluster = await startTestCluster();
   await cp(new URL(`${version}/files/`, RELEASED), cluster.filesDir, { recursive: true });
   const input = gunzipSync(await readFile(new URL(`${version}/database.sql.gz`, RELEASED)));

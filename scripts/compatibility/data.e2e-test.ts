@@ -9,7 +9,7 @@ import { RELEASED, releasesWith } from "./releases.ts";
  * Opens the data folders of released versions, written by `record-release.ts`, and continues their sessions.
  */
 
-test.each(await releasesWith("expected.json"))("the data of %s opens whole, and its sessions go on", async (version) => {
+test.each(await releasesWith("expected.json"))("the data of %s opens whole, and its sessions continue", async (version) => {
   const dataDir = await temporaryFolder();
   await cp(new URL(`${version}/folder/`, RELEASED), dataDir, { recursive: true });
   const gateway = await startGateway(CHECKOUT, dataDir);

@@ -22,7 +22,7 @@ export async function expectData(url: string, version: string, file = "expected.
   onTestFinished(() => user.close());
   for (const [id, { events = [] }] of Object.entries(expected.sessions)) {
     const { session } = (await user.join(id)) as { session?: { archived: boolean; agentType: string } };
-    if (session?.archived === false) expect(await user.run(id, "Go on")).toMatchObject({ type: "turn_complete" });
+    if (session?.archived === false) expect(await user.run(id, "Continue")).toMatchObject({ type: "turn_complete" });
     expect(events.length).toBeGreaterThan(0);
   }
 }

@@ -11,7 +11,7 @@ import { RELEASED } from "./releases.ts";
 /** Databases of each format, written by `record-platform.ts`. */
 const FORMATS = (await readdir(RELEASED)).filter((name) => name.startsWith("platform-"));
 
-test.each(FORMATS)("operators, mail domains and memberships of %s are read whole", async (format) => {
+test.each(FORMATS)("operators, email domains and memberships of %s are read whole", async (format) => {
   const dataDir = await temporaryFolder();
   await cp(new URL(`${format}/platform.db`, RELEASED), join(dataDir, "platform.db"));
   const { storage } = await openTestStorage(dataDir);

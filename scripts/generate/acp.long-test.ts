@@ -225,7 +225,7 @@ test("null stands for nothing where the protocol says so, and only there", () =>
   expect(accepts("PromptRequest", { sessionId, prompt: null })).toBe(false);
 });
 
-test("a refusal says which field is wrong", () => {
+test("a rejection says which field is wrong", () => {
   expect(OURS["PromptRequest"]?.({ sessionId: 7, prompt: [] })).toBe(false);
   expect(OURS["PromptRequest"]?.errors).toMatchObject([{ instancePath: "/sessionId" }]);
 });

@@ -118,14 +118,14 @@ test("what a write may have done after an error is open with two codes only, and
   }
 });
 
-test("a refusal that the caller must mend is not worth repeating", () => {
+test("a rejection that the caller must mend is not worth repeating", () => {
   for (const [code, { httpStatus, retryable }] of Object.entries(ERROR_CODES)) {
     if (httpStatus >= 500) expect([code, retryable]).toEqual([code, true]);
     if (httpStatus >= 400 && httpStatus < 409) expect([code, retryable]).toEqual([code, false]);
   }
 });
 
-test("close codes say whether to come back", () => {
+test("close codes say whether to reconnect", () => {
   expect(CLOSE_CODES).toEqual({ SHUTDOWN: 1001, TOO_LARGE: 1009, PROTOCOL_ERROR: 4400, OTHER_CLUSTER: 4403, SLOW_CONSUMER: 4408 });
   expect(RECONNECT).toEqual({ 1001: "at-once", 1009: "never", 4400: "never", 4403: "never", 4408: "at-once" });
 });

@@ -91,7 +91,7 @@ test("a number of JSON-RPC that one of the protocols has given a meaning is not 
   for (const rpcCode of others.filter((code) => !reserved.has(code))) expect(rpcCode >= -32099 && rpcCode <= -32000).toBe(true);
 });
 
-test("a refusal that the caller must mend is not worth repeating", () => {
+test("a rejection that the caller must mend is not worth repeating", () => {
   for (const [code, { status, retryable }] of Object.entries(ERROR_CODES)) {
     // A request whose outcome is unknown may have taken effect.
     if (status >= 500 || status === 429) expect([code, retryable]).toEqual([code, code !== "OUTCOME_UNKNOWN"]);
@@ -99,7 +99,7 @@ test("a refusal that the caller must mend is not worth repeating", () => {
   }
 });
 
-test("close codes say whether to come back", () => {
+test("close codes say whether to reconnect", () => {
   expect(CLOSE_CODES).toEqual({
     SHUTDOWN: 1001,
     TOO_LARGE: 1009,

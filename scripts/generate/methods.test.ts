@@ -70,7 +70,7 @@ test("a handler gets what was checked, and its result is written", async () => {
   expect(row.serialize(result as never)).toBe('{"unsubscribed":true}');
 });
 
-test("a notification is a frame of its own", () => {
+test("a notification is its own frame", () => {
   expect(JSON.parse(frameWatchProgress({ namespace: "n", revision: 7 }))).toEqual({
     jsonrpc: "2.0",
     method: "watch/progress",

@@ -57,7 +57,7 @@ test("what says nothing of its errors stays as the official emitter wrote it", (
   expect(withErrorResponses(structuredClone(openapi), GATEWAY)).toEqual(openapi);
 });
 
-test("an operation whose errors have no answer in the document is refused", () => {
+test("an operation whose errors have no answer in the document is rejected", () => {
   const openapi: OpenApi = {
     info: INFO,
     servers: [],

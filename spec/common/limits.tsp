@@ -239,10 +239,10 @@ enum Limit {
   /** Time after which the turn of an agent in a room is stopped. */
   @unit("ms") roomAgentTurn: 600000,
 
-  /** Maximum number of roles of a tenant's own. */
+  /** Maximum number of custom roles of a tenant. */
   @unit("roles") ownRoles: 100,
 
-  /** Maximum number of members with spending limits of their own. */
+  /** Maximum number of members with individual spending limits. */
   @unit("members") memberLimits: 1000,
 
   /** Maximum number of entries in an exported or imported archive, and of the folders that an import creates. */

@@ -68,7 +68,7 @@ model ActivitySynced {
  * queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
  * changes follow. No change is lost in between.
  *
- * Send the message again after a reconnect, or at any time, to receive the current state anew. New, renamed, archived and deleted
+ * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
  * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,
  * `session_unarchived` and `session_deleted`.
  */

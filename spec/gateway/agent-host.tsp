@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /*
- * Agents that outlive the gateway run in an agent host, a process of its own. The host and its gateway exchange these messages over a
+ * Agents that outlive the gateway run in an agent host, a separate process. The host and its gateway exchange these messages over a
  * socket in the data folder, as JSON on a line each. The host numbers what its agents report, and keeps it until the gateway has committed
  * the events that it made of it. The next gateway therefore continues where the former one ended.
  */
@@ -240,7 +240,7 @@ model EndHost {
 
 /**
  * In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and
- * the next after each of its beats.
+ * the next after each of its heartbeats.
  */
 model HostPermit {
   type: "permit";

@@ -28,7 +28,7 @@ model AgentPricing {
   ...TokenPricing;
 
   /**
-   * Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their beginnings; the
+   * Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their prefixes; the
    * longest that matches is used. Tokens of other models have the agent's price.
    */
   models?: Record<TokenPricing>;
@@ -99,7 +99,7 @@ model OutlivingAgentEntry<Runtime extends string> {
   ...AgentEntry<Runtime>;
 
   /**
-   * Whether a running turn goes on when the gateway is killed or replaced. The agent then runs in a process of its own,
+   * Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,
    * the agent host, and the next gateway continues with it.
    */
   outlivesGateway?: boolean = true;

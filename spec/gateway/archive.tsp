@@ -32,7 +32,7 @@ model Archive {
   /** Configuration of the tenant, of projects and of sessions. */
   settings?: ArchivedSetting[];
 
-  /** Roles of the tenant's own. */
+  /** Custom roles. */
   roles?: ArchivedRole[];
 
   /** Definitions of rooms. */
@@ -205,7 +205,7 @@ model ArchivedSetting {
   expiresAt?: UnixMillis;
 }
 
-/** A role of the tenant's own in an archive. */
+/** A custom role in an archive. */
 model ArchivedRole {
   name: RoleName;
   ...NewRole;

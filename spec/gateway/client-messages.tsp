@@ -449,8 +449,8 @@ model RestoreFile {
 }
 
 /**
- * Takes back a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
- * not remember what was taken back. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
+ * Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
+ * not remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
  * events. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.
  */
 @message
@@ -463,14 +463,14 @@ model RestoreFile {
 model RewindSession {
   ...SessionMessage<"rewind_session">;
 
-  /** First turn to take back. */
+  /** First turn to rewind. */
   turnId: TurnId;
 }
 
 /**
  * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
  * Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
- * An API key, or a member with a role of the tenant's own, must have all permissions of the role that is assigned, and of the member
+ * An API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member
  * who is changed or removed.
  */
 @message
@@ -494,6 +494,6 @@ model ManageMembers {
   /** Role to assign. `add` and `set_role` require either `role` or `customRole`. */
   role?: Role;
 
-  /** Role of the tenant's own to assign, in place of `role`. The caller must have all of its permissions. */
+  /** Custom role to assign, in place of `role`. The caller must have all of its permissions. */
   customRole?: RoleName;
 }

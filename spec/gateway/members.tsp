@@ -11,7 +11,7 @@ model Member {
   role: Role;
 
   /**
-   * Role of the tenant's own, which decides the permissions. `role` is then the most privileged predefined role that grants nothing beyond
+   * Custom role, which decides the permissions. `role` is then the most privileged predefined role that grants nothing beyond
    * it, or `viewer`. Absent for a predefined role.
    */
   customRole?: RoleName;
@@ -35,7 +35,7 @@ model Identity {
   /** Predefined role. */
   role: Role;
 
-  /** Role of the tenant's own, as in `Member`. */
+  /** Custom role, as in `Member`. */
   customRole?: RoleName;
 
   /** Permissions that the role grants. For an API key, those that the key was given, too. */

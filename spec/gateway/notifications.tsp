@@ -12,7 +12,7 @@ union NotificationKind {
   /** A turn of the person ended while nobody had the session open. */
   turnEnded: "turnEnded",
 
-  /** A job failed for good. */
+  /** A job failed permanently. */
   jobDead: "jobDead",
 
   /** A webhook was switched off, because it failed for too long. */

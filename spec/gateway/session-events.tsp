@@ -162,7 +162,7 @@ model SessionState {
 }
 
 /**
- * A user took back turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
+ * A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
  * them. A `file_restored` follows for each file that has changed since.
  */
 @event
@@ -171,7 +171,7 @@ model SessionState {
 model SessionRewound {
   ...SessionEvent<"session_rewound">;
 
-  /** First turn that was taken back. */
+  /** First turn that was rewound. */
   fromTurnId: TurnId;
 
   /** `seq` of the last event before that turn; 0 if there is none. */
@@ -184,6 +184,6 @@ model SessionRewound {
   /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
   pathsLeft?: WorkspacePath[];
 
-  /** User who took the turns back. */
+  /** User who rewound the turns. */
   userId: UserId;
 }

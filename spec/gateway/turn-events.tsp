@@ -73,7 +73,7 @@ model TurnComplete {
    * - `end_turn`: the agent finished.
    * - `max_tokens`: the token limit was reached.
    * - `max_turn_requests`: the limit of model requests in one turn was reached.
-   * - `refusal`: the agent refused to continue.
+   * - `refusal`: the agent declined to continue.
    */
   stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
 

@@ -8,7 +8,7 @@ namespace Diminuendo;
 @pattern("^[a-z0-9]{8}$")
 scalar ApiKeyId extends string;
 
-/** Name of an API key, which tells people what it is for. */
+/** Name of an API key, which describes its purpose. */
 @minLength(1)
 @maxLength(200)
 scalar ApiKeyName extends string;

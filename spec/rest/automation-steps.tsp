@@ -30,7 +30,7 @@ model AgentStep {
    */
   prompt: PromptTemplate;
 
-  /** Earlier step whose session continues, with its agent and files. By default, the step has a session of its own. */
+  /** Earlier step whose session continues, with its agent and files. By default, the step has its own session. */
   continues?: StepName;
 }
 

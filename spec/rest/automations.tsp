@@ -53,7 +53,7 @@ enum Weekday {
 
 /** Hours of the day in which runs may start. */
 model ActiveHours {
-  /** Beginning. */
+  /** Start time. */
   from: TimeOfDay;
 
   /** End. If it is not after `from`, it is on the next day. */
@@ -69,8 +69,8 @@ model ActiveHours {
 }
 
 /**
- * Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their beginning
- * instead, every day anew.
+ * Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start
+ * instead, on each day.
  */
 model IntervalTrigger {
   type: "interval";
@@ -91,7 +91,7 @@ model IntervalTrigger {
 model EventTrigger {
   type: "event";
 
-  /** Beginnings of the types of entries. */
+  /** Prefixes of the types of entries. */
   @minItems(1)
   @maxItems(20)
   types: EntryTypePrefix[];
@@ -280,7 +280,7 @@ model NewAutomation {
   /** Prompt of each run. Required unless there are `steps`. */
   prompt?: PromptTemplate;
 
-  /** Steps of a workflow, in place of `prompt`. They have sessions of their own for each run, whatever `session` is. */
+  /** Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is. */
   steps?: AutomationSteps;
 
   session?: AutomationSession = AutomationSession.new;
@@ -321,7 +321,7 @@ model AutomationPatch {
 
   session?: AutomationSession;
 
-  /** All triggers. Intervals start anew. */
+  /** All triggers. Intervals restart. */
   triggers?: AutomationTriggers;
 
   /** Secret of the webhook trigger. */

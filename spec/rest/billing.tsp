@@ -174,7 +174,7 @@ model Budget {
   /** Limits for the tenant as a whole. */
   tenant?: SpendingLimits;
 
-  /** Limits for each member who has none of their own. */
+  /** Default limits for members without individual ones. */
   eachMember?: SpendingLimits;
 
   /** Limits for certain members, by user ID. At most `memberLimits`. */

@@ -15,7 +15,7 @@ enum GatewayState {
   /** Accepts no new work, and exits when its running turns have ended. */
   draining,
 
-  /** Has missed its beats. Unless it recovers within `TAKEOVER_TIME` of the last one, the others take over what it owns. */
+  /** Has missed its heartbeats. Unless it recovers within `TAKEOVER_TIME` of the last one, the others take over what it owns. */
   silent,
 }
 
@@ -89,7 +89,7 @@ model GatewayClaimPage is Page<GatewayClaim>;
 
 /** Way in which a gateway ended. */
 enum TakeoverCause {
-  /** It stopped beating, for example because it was killed or lost the database. */
+  /** It stopped sending heartbeats, for example because it was killed or lost the database. */
   lost,
 
   /** It was shut down or drained. */

@@ -35,7 +35,7 @@ model IntegrationSettings {
 
   /**
    * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
-   * such people are refused.
+   * such people are rejected.
    */
   strangers?: UserId;
 

@@ -25,7 +25,7 @@ enum JobState {
   /** The last attempt has failed. The next one follows at `runAt`. */
   failed,
 
-  /** Has failed for good. The gateway tries it again three times within the next hours, at `runAt`, and then notifies its owner. */
+  /** Has failed permanently. The gateway tries it again three times within the next hours, at `runAt`, and then notifies its owner. */
   dead,
 
   /** Was cancelled. */
@@ -94,7 +94,7 @@ model RetriedJobs {
 
 /** Data of the journal's entries about jobs. Their subject is `jobs/{id}`, and `jobs` for several jobs. */
 model JobEntries {
-  /** A job has failed for good, although the gateway has tried it again. */
+  /** A job has failed permanently, although the gateway has tried it again. */
   `job.dead`: JobEntryData;
 
   /** A job was cancelled by a user. */

@@ -9,7 +9,7 @@ enum NotificationChannel {
   /** The inbox, which every client can show. */
   inbox,
 
-  /** A mail to the address of the person. Requires a mail server. */
+  /** An email to the address of the person. Requires a mail server. */
   email,
 
   /** A message to the browsers of the person that have registered for it. */
@@ -29,7 +29,7 @@ model NotificationChannels {
   @maxItems(4)
   turnEnded?: NotificationChannel[];
 
-  /** A job failed for good. */
+  /** A job failed permanently. */
   @maxItems(4)
   jobDead?: NotificationChannel[];
 
@@ -54,9 +54,9 @@ model NotificationChannels {
   report?: NotificationChannel[];
 }
 
-/** Hours in which mails, push messages and webhooks wait. The inbox is always up to date. */
+/** Hours in which emails, push messages and webhooks wait. The inbox is always up to date. */
 model QuietHours {
-  /** Beginning, in the time zone of the settings. */
+  /** Start time, in the time zone of the settings. */
   from: TimeOfDay;
 
   /** End. If it is not after `from`, it is on the next day. */
@@ -120,7 +120,7 @@ model WebhookNotification {
 
 /** State of the channels by which the caller can be reached. */
 model ReachableChannels {
-  /** Address that mails are sent to; null if there is no mail server, or the person has no address. */
+  /** Address that emails are sent to; null if there is no mail server, or the person has no address. */
   email: string | null;
 
   /** Number of browsers that have registered for push messages. */

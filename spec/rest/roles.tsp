@@ -41,7 +41,7 @@ model NewRole {
 
 /** Data of the journal's entries about roles. Their subject is `roles/{name}`. */
 model RoleEntries {
-  /** A role of the tenant's own was created. */
+  /** A custom role was created. */
   `role.created`: {};
 
   /** A role was changed. */
@@ -67,7 +67,7 @@ interface Roles {
   read(@path name: RoleName): Versioned<RoleDefinition> | NotModified | Problem;
 
   /**
-   * Creates or replaces a role of the tenant's own. Its members have the new permissions at once, also on open connections. Nobody can
+   * Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
    * grant a permission that they lack, or change a role with such a permission. Fails with `CONFLICT` for a predefined role, and beyond
    * `ownRoles`.
    */
@@ -81,7 +81,7 @@ interface Roles {
   )
   write(@path name: RoleName, ...VersionedRequest, @body body: NewRole): Versioned<RoleDefinition> | Created<RoleDefinition> | Problem;
 
-  /** Deletes a role of the tenant's own. Fails with `CONFLICT` if a member has it, and for a predefined role. */
+  /** Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role. */
   @delete
   @route("/{name}")
   @permission(Permission.memberWrite)

@@ -9,7 +9,7 @@ namespace Diminuendo;
 @maxLength(200)
 scalar RoomName extends string;
 
-/** Text that tells people what a room or an event is for. */
+/** Description of the purpose of a room or an event. */
 @maxLength(2000)
 scalar RoomDescription extends string;
 
@@ -45,7 +45,7 @@ model RoomHistory {
 
 /** An event that a room accepts. */
 model RoomEventDefinition {
-  /** Name of the event, unique in the room; `*` for all names without a definition of their own. */
+  /** Name of the event, unique in the room; `*` for all names without their own definition. */
   name: RoomEventFilter;
 
   description?: RoomDescription;

@@ -5,7 +5,7 @@ using Protocol;
 namespace Diminuendo;
 
 /**
- * Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+ * Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
  * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
  */
 @minLength(1)

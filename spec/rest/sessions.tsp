@@ -91,9 +91,9 @@ model TurnReceipt {
   position?: safeint;
 }
 
-/** Result of stopping, guiding or taking back a turn. */
+/** Result of stopping, guiding or rewinding a turn. */
 model TurnReference {
-  /** The turn that was stopped, guided or taken back. */
+  /** The turn that was stopped, guided or rewound. */
   turnId: TurnId;
 }
 
@@ -143,9 +143,9 @@ model FileVersion {
   iteration: Iteration;
 }
 
-/** Request body for taking back turns. */
+/** Request body for rewinding turns. */
 model Rewind {
-  /** First turn to take back. */
+  /** First turn to rewind. */
   turnId: TurnId;
 }
 
@@ -284,8 +284,8 @@ interface Sessions {
   answer(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewAnswer): Accepted<AnswerReceipt> | Problem;
 
   /**
-   * Takes back a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
-   * what was taken back. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
+   * Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
+   * the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
    * such turn.
    */
   @post

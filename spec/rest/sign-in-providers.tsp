@@ -25,7 +25,7 @@ scalar IssuerUrl extends string;
 @maxLength(500)
 scalar ClientId extends string;
 
-/** An OpenID Connect provider of a company, at which its people sign in. */
+/** An OpenID Connect provider for single sign-on (SSO). */
 model SignInProvider {
   name: SignInProviderName;
 
@@ -42,7 +42,7 @@ model SignInProvider {
   role?: RoleName;
 
   /**
-   * Mail domains that the operator has confirmed for the tenant. Only people with an address in one of them can sign in through the
+   * Email domains that the operator has confirmed for the tenant. Only people with an address in one of them can sign in through the
    * provider.
    */
   domains: string[];

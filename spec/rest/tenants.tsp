@@ -60,7 +60,7 @@ model PurgeProgress {
 model Tenant {
   id: TenantId;
 
-  /** Display name. It is the ID until an operator changes it, and from the beginning of a purge. */
+  /** Display name. It is the ID until an operator changes it, and once a purge has started. */
   name: TenantName;
 
   /** Empty if there is none. */
@@ -156,7 +156,7 @@ interface Tenants {
   @raises(ErrorCode.NOT_FOUND)
   read(@path tenantId: TenantId): Versioned<Tenant> | NotModified | Problem;
 
-  /** Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge. */
+  /** Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started. */
   @patch(#{ implicitOptionality: false })
   @route("/api/v1/tenants/{tenantId}")
   @forOperators
@@ -178,7 +178,7 @@ interface Tenants {
 
   /**
    * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
-   * queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+   * queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
    */
   @post
   @route("/api/v1/tenants/{tenantId}/suspend")
@@ -186,7 +186,7 @@ interface Tenants {
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   suspend(@path tenantId: TenantId, ...IdempotentRequest): Versioned<Tenant> | Problem;
 
-  /** Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge. */
+  /** Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` once a purge has started. */
   @post
   @route("/api/v1/tenants/{tenantId}/resume")
   @forOperators
@@ -194,7 +194,7 @@ interface Tenants {
   resume(@path tenantId: TenantId, ...IdempotentRequest): Versioned<Tenant> | Problem;
 
   /**
-   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
    * purge.
    */
   @post
@@ -204,7 +204,7 @@ interface Tenants {
   archive(@path tenantId: TenantId, ...IdempotentRequest): Versioned<Tenant> | Problem;
 
   /**
-   * Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+   * Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is `purged`. Fails
    * with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
    * the caller's token.
    */

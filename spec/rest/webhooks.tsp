@@ -15,12 +15,12 @@ scalar WebhookDeliveryId extends Uuid;
 @pattern("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$")
 scalar WebhookUrl extends string;
 
-/** Text that tells people what a webhook is for. */
+/** Description of the purpose of a webhook. */
 @minLength(1)
 @maxLength(500)
 scalar WebhookDescription extends string;
 
-/** Beginnings of the types of entries that a webhook receives. */
+/** Prefixes of the types of entries that a webhook receives. */
 @minItems(1)
 @maxItems(50)
 model EntryTypePrefixes is EntryTypePrefix[];

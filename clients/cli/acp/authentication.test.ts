@@ -68,7 +68,7 @@ test("authenticate reads the token again, and everything is as it was", () => {
   expect(world.toEditor.map(({ id }) => id)).toEqual([1, 2]);
 });
 
-test("authenticate fails when the gateway refuses that token, too, and may be tried again", () => {
+test("authenticate fails when the gateway rejects that token, too, and may be tried again", () => {
   const world = begun("old");
   world.lose(EXPIRED);
   world.call(1, "authenticate", { methodId: "token", _meta: { token: "bad" } });
@@ -113,7 +113,7 @@ test("a token that the editor gave opens later connections, and is not replaced 
   expect(world.heard({ id: 2 })).toMatchObject({ error: { code: -32000 } });
 });
 
-test("a token that was refused while the connection stayed is not kept", () => {
+test("a token that was rejected while the connection stayed is not kept", () => {
   const world = begun("ours");
   world.call(1, "authenticate", { methodId: "token", _meta: { token: "bad" } });
   world.refuse("authenticate", "AUTH_FAILED");
@@ -133,7 +133,7 @@ test("after logout no token is used, and no session is opened again", () => {
   expect(world.attempts).toEqual(["t", null]);
 });
 
-test("a first token that is refused lets the editor see at least how to authenticate", () => {
+test("a first token that is rejected lets the editor see at least how to authenticate", () => {
   const world = new FakeWorld();
   world.token = "bad";
   world.call(1, "initialize", {});
@@ -156,7 +156,7 @@ test("a gateway that lets nobody in fails initialize, which may be tried again w
   expect(world.attempts).toEqual(["bad", null, "good"]);
 });
 
-test("questions of a gateway that does not want the client back are taken back from the editor", () => {
+test("questions of a gateway that does not want the client back are withdrawn from the editor", () => {
   const world = begun("t").open();
   world.ask(1, "session/request_permission", { sessionId: "s", _meta: { requestId: "r", turnId: "t" } });
   const { id } = world.heard({ method: "session/request_permission" });

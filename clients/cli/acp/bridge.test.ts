@@ -44,7 +44,7 @@ test("two calls with one id are both answered", () => {
   ]);
 });
 
-test("before initialize every call is refused, and nothing connects", () => {
+test("before initialize every call is rejected, and nothing connects", () => {
   const world = new FakeWorld();
   world.call(1, "session/new", {});
   world.notify("session/cancel", { sessionId: "s" });
@@ -62,7 +62,7 @@ test("calls that follow initialize at once wait for it", () => {
   expect(world.toEditor.map(({ id }) => id)).toEqual([1, 2]);
 });
 
-test("an initialize that the gateway refuses is answered so, and may be tried again", () => {
+test("an initialize that the gateway rejects is answered so, and may be tried again", () => {
   const world = new FakeWorld();
   world.call(1, "initialize", {});
   world.call(2, "session/list", {});
@@ -79,7 +79,7 @@ test("a gateway that cannot be reached fails initialize after ten seconds, with 
   world.token = "secret";
   world.call(1, "initialize", {});
   for (let ms = 0; ms < 9_999; ms++) {
-    if (world.attempts.length > world.notes.length) world.bridge.closed({ reason: "It is down", reconnect: "soon", isRefusal: false });
+    if (world.attempts.length > world.notes.length) world.bridge.closed({ reason: "It is down", reconnect: "soon", isRejection: false });
     world.pass(1);
   }
   expect(world.toEditor).toEqual([]);
@@ -101,7 +101,7 @@ test("the agent that the bridge was started for is asked for, unless the editor 
   expect(world.sent("session/new").params?.["_meta"]).toEqual({ agentType: "mine" });
 });
 
-test("each prompt gets a name of its own, unless it has one", () => {
+test("each prompt gets its own name, unless it has one", () => {
   const world = new FakeWorld().begin().open();
   world.call(1, "session/prompt", PROMPT);
   world.call(2, "session/prompt", { ...PROMPT, _meta: null });
@@ -110,7 +110,7 @@ test("each prompt gets a name of its own, unless it has one", () => {
   expect(names).toEqual([{ clientTurnId: "turn-name-1" }, { clientTurnId: "turn-name-2" }, { clientTurnId: "mine", whenBusy: "queue" }]);
 });
 
-test("a message of the largest size passes, and one byte more is refused without a word to the gateway", () => {
+test("a message of the largest size passes, and one byte more is rejected without a word to the gateway", () => {
   const world = new FakeWorld().begin();
   const frame = (cursor: string) =>
     Buffer.byteLength(JSON.stringify({ jsonrpc: "2.0", id: 2, method: "session/list", params: { cursor } }));
@@ -264,7 +264,7 @@ test("a conflict of a write that was sent twice may be its own work, and says so
   expect(JSON.stringify(world.heard({ id: 2 }))).not.toContain("outcomeUnknown");
 });
 
-test("subscriptions are taken up where they were, and anew when the changes are not kept", () => {
+test("subscriptions are taken up where they were, and from the start when the changes are not kept", () => {
   const world = new FakeWorld().begin();
   world.call(1, "config/subscribe", { scope: "user" });
   world.answer("config/subscribe", { subscribed: true, revision: 5 });
@@ -327,7 +327,7 @@ test("an answer that was lost with the connection is given again, but only once 
   world.heard({ method: "session/request_permission" });
 });
 
-test("a question that was settled meanwhile is taken back from the editor", () => {
+test("a question that was settled meanwhile is withdrawn from the editor", () => {
   const world = new FakeWorld().begin().open();
   world.ask(1, "session/request_permission", permission("r"));
   const { id } = world.heard({ method: "session/request_permission" });
@@ -338,7 +338,7 @@ test("a question that was settled meanwhile is taken back from the editor", () =
   expect(world.toGateway).toEqual([]);
 });
 
-test("a question that the gateway takes back is taken back by the editor's id", () => {
+test("a question that the gateway withdraws is withdrawn by the editor's id", () => {
   const world = new FakeWorld().begin().open();
   world.ask(77, "session/request_permission", permission("r"));
   const { id } = world.heard({ method: "session/request_permission" });
@@ -359,7 +359,7 @@ test("files and terminals of a lost connection are nobody's: what the editor ans
   expect(world.toGateway).toEqual([]);
 });
 
-test("what a gateway refuses because it shuts down is done by the next one", () => {
+test("what a gateway rejects because it shuts down is done by the next one", () => {
   const world = new FakeWorld().begin();
   world.call(1, "config/set", { scope: "user", key: "k", value: 1 });
   world.refuse("config/set", "SHUTTING_DOWN");
@@ -410,7 +410,7 @@ test("rubbish of the gateway, and answers to nothing, harm nobody", () => {
   expect(world.notes).toHaveLength(5);
 });
 
-test("for an offence the calls in flight are not repeated, and the rest goes on", () => {
+test("for an offence the calls in flight are not repeated, and the rest continues", () => {
   const world = new FakeWorld().begin().open();
   world.call(1, "session/prompt", PROMPT);
   world.sent("session/prompt");

@@ -6,7 +6,7 @@ import type { LineFault } from "./line-reader.ts";
 import type { LinkLoss } from "./link-loss.ts";
 import { type OpenCall, textOfCall } from "./open-calls.ts";
 import { OpenResources } from "./open-resources.ts";
-import { codeOf, refusal, tooLarge } from "./rejection.ts";
+import { codeOf, rejection, tooLarge } from "./rejection.ts";
 import { answerText, cancelledId, fieldsOf, notificationText, type Outcome, type RpcMessage, readMessage, textOf } from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";
 import { Uplink, type UplinkOwner, type UplinkPorts } from "./uplink.ts";
@@ -99,14 +99,14 @@ export class Bridge implements UplinkOwner {
         this.#requests.answered(message.id, message.outcome);
         break;
       case "refused":
-        this.#ports.toEditor(answerText(message.id, refusal(message.code, message.message)));
+        this.#ports.toEditor(answerText(message.id, rejection(message.code, message.message)));
         break;
     }
   }
 
   /** Handles an unreadable line from the editor. */
   receiveUnreadable(fault: LineFault): void {
-    const refused = fault === "too-long" ? tooLarge() : refusal("INVALID_JSON", "The message is not valid UTF-8.");
+    const refused = fault === "too-long" ? tooLarge() : rejection("INVALID_JSON", "The message is not valid UTF-8.");
     this.#ports.toEditor(answerText("null", refused));
   }
 
@@ -151,19 +151,19 @@ export class Bridge implements UplinkOwner {
     this.#calls.callGateway("initialize", params, (outcome) => this.#initialized(first, outcome));
   }
 
-  lost({ reconnect, isRefusal }: LinkLoss): void {
+  lost({ reconnect, isRejection }: LinkLoss): void {
     this.#requests.lost();
-    this.#calls.lost(reconnect === "never" && !isRefusal);
+    this.#calls.lost(reconnect === "never" && !isRejection);
     if (this.#state !== "new") this.#state = "away";
   }
 
   refused(reason: string): void {
     this.#requests.end();
-    this.#failAll(refusal("AUTH_FAILED", `${reason}. The gateway at ${this.#gateway} requires a valid token.`));
+    this.#failAll(rejection("AUTH_FAILED", `${reason}. The gateway at ${this.#gateway} requires a valid token.`));
   }
 
   unreachable(reason: string): void {
-    this.#failAll(refusal("INTERNAL", `The gateway at ${this.#gateway} cannot be reached. ${reason}.`));
+    this.#failAll(rejection("INTERNAL", `The gateway at ${this.#gateway} cannot be reached. ${reason}.`));
   }
 
   #called({ id, method, params }: Extract<RpcMessage, { kind: "call" }>): void {
@@ -177,28 +177,28 @@ export class Bridge implements UplinkOwner {
     const refused = this.#refusalOf(call, bytes);
     if (refused !== null) this.#calls.settle(call, refused);
     else if (this.#calls.passes(call)) this.#calls.send(call);
-    else if (this.#uplink.isRefused) this.#authenticateAgain(call);
+    else if (this.#uplink.isRejected) this.#authenticateAgain(call);
     else call.waitingBytes = bytes;
   }
 
   /** Returns the error for a call that can be neither sent nor queued; null if it can. */
   #refusalOf(call: OpenCall, bytes: number): Outcome | null {
-    if (this.#state === "new" && this.#initialize === null) return refusal("INVALID_REQUEST", "Call initialize first.");
+    if (this.#state === "new" && this.#initialize === null) return rejection("INVALID_REQUEST", "Call initialize first.");
     if (bytes > LIMITS.acpFrameBytes) return tooLarge();
-    if (this.#uplink.isRefused) {
+    if (this.#uplink.isRejected) {
       const message = `The gateway at ${this.#gateway} requires a valid token. Call authenticate.`;
-      return call.method === "authenticate" ? null : refusal("UNAUTHENTICATED", message);
+      return call.method === "authenticate" ? null : rejection("UNAUTHENTICATED", message);
     }
     const isFull = this.#calls.size > LIMITS.acpPendingCalls || this.#calls.waitingBytes + bytes > WAITING_BYTES;
     if (!isFull || this.#calls.passes(call)) return null;
-    return refusal("RATE_LIMITED", `Too many calls are waiting for the gateway at ${this.#gateway}.`);
+    return rejection("RATE_LIMITED", `Too many calls are waiting for the gateway at ${this.#gateway}.`);
   }
 
   /** After a rejected token: connects with the token of this call, which then proceeds like any other. */
   #authenticateAgain(call: OpenCall): void {
     const token = tokenOf(call);
     if (token !== undefined) this.#uplink.retry(token);
-    else this.#calls.settle(call, refusal("UNAUTHENTICATED", "No token is set. Use --token-file FILE or DIMINUENDO_TOKEN."));
+    else this.#calls.settle(call, rejection("UNAUTHENTICATED", "No token is set. Use --token-file FILE or DIMINUENDO_TOKEN."));
   }
 
   #notified(method: string, params: unknown, text: string): void {
@@ -224,7 +224,7 @@ export class Bridge implements UplinkOwner {
     this.#calls.settle(first, outcome);
     if ("error" in outcome) {
       this.#uplink.stop();
-      this.#failAll(refusal("INVALID_REQUEST", "Call initialize first."));
+      this.#failAll(rejection("INVALID_REQUEST", "Call initialize first."));
     } else {
       this.#initializeParams = first.params;
       this.#uplink.established();

@@ -130,7 +130,7 @@ test("a turn that has ended while there was no connection is answered as it ende
   expect(world.toGateway).toEqual([]);
 });
 
-test("a prompt that a gateway refuses because it shuts down is not sent again when it was stopped meanwhile", () => {
+test("a prompt that a gateway rejects because it shuts down is not sent again when it was stopped meanwhile", () => {
   const world = prompting();
   const { id } = world.sent("session/prompt");
   world.notify("session/cancel", { sessionId: "s" });
@@ -144,7 +144,7 @@ test("a prompt that a gateway refuses because it shuts down is not sent again wh
   expect(world.toGateway).toEqual([]);
 });
 
-test("a turn that may run is stopped although a gateway that shuts down has refused its prompt the second time", () => {
+test("a turn that may run is stopped although a gateway that shuts down has rejected its prompt the second time", () => {
   const world = prompting();
   world.sent("session/prompt");
   world.reconnect();
@@ -159,7 +159,7 @@ test("a turn that may run is stopped although a gateway that shuts down has refu
   world.sent("$/cancel_request");
 });
 
-test("calls are taken back by the id that the gateway knows, now and by the next connection, or before they leave", () => {
+test("calls are cancelled by the id that the gateway knows, now and by the next connection, or before they leave", () => {
   const world = new FakeWorld().begin();
   world.call("a", "session/list", {});
   const first = world.sent("session/list");

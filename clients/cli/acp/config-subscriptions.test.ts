@@ -16,11 +16,11 @@ function update(revision: number, key = "k", version = revision) {
   return { ...USER, key, version, revision, value: 1, op: "set", updatedBy: "u" };
 }
 
-test("it goes on from the revision of the answer when nothing was told", () => {
+test("it continues from the revision of the answer when nothing was told", () => {
   expect(subscribed().toResume).toEqual([{ scope: "user", since: 10 }]);
 });
 
-test("it goes on one revision before the last one told, which may have been told in part", () => {
+test("it continues one revision before the last one told, which may have been told in part", () => {
   const subscriptions = subscribed();
   expect(subscriptions.take(update(12, "a"))).toBe(true);
   expect(subscriptions.take(update(12, "b"))).toBe(true);
@@ -45,7 +45,7 @@ test("updates that overtake the answer count", () => {
   expect(subscriptions.take(update(7))).toBe(false);
 });
 
-test("subscribing again without since changes nothing, with since it begins anew", () => {
+test("subscribing again without since changes nothing, with since it begins again", () => {
   const subscriptions = subscribed();
   subscriptions.take(update(20));
   subscriptions.began(USER);
@@ -56,7 +56,7 @@ test("subscribing again without since changes nothing, with since it begins anew
   expect(subscriptions.take(update(20))).toBe(true);
 });
 
-test("what is refused, ended, or not answered yet is not taken up again", () => {
+test("what is rejected, ended, or not answered yet is not taken up again", () => {
   const subscriptions = new ConfigSubscriptions();
   subscriptions.began(USER);
   expect(subscriptions.toResume).toEqual([]);

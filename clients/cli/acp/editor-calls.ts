@@ -1,6 +1,6 @@
 import { cancellationOf, isConditionalWrite, type OpenCall, OpenCalls, outcomeOfLostAnswer, textOfCall } from "./open-calls.ts";
 import { type OpenResources, type RestoringCall, resourceOf } from "./open-resources.ts";
-import { codeOf, outcomeUnknown, refusal, retryDelayOf, withUnknownOutcome } from "./rejection.ts";
+import { codeOf, outcomeUnknown, rejection, retryDelayOf, withUnknownOutcome } from "./rejection.ts";
 import { Restoration } from "./restoration.ts";
 import { answerText, type IdText, notificationText, type Outcome } from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";
@@ -228,5 +228,5 @@ export class EditorCalls {
 /** The response to a call that was cancelled before it was sent. */
 function outcomeOfCancelled({ method }: OpenCall): Outcome {
   if (method === "session/prompt") return { result: { stopReason: "cancelled" } };
-  return refusal("REQUEST_CANCELLED", "The call was cancelled before it was sent.");
+  return rejection("REQUEST_CANCELLED", "The call was cancelled before it was sent.");
 }

@@ -160,7 +160,7 @@ class Run {
         this.world.notify("session/cancel", { sessionId: action.name });
         break;
       case "take-back":
-        this.#takeBack(this.#openIn(action.name)[0]);
+        this.#withdraw(this.#openIn(action.name)[0]);
         break;
       case "answer":
         this.answer();
@@ -174,7 +174,7 @@ class Run {
     }
   }
 
-  #takeBack(prompt: Prompt | undefined): void {
+  #withdraw(prompt: Prompt | undefined): void {
     if (prompt === undefined) return;
     prompt.isCancelled = true;
     this.world.notify("$/cancel_request", { requestId: prompt.id });

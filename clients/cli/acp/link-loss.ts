@@ -7,7 +7,7 @@ export interface LinkLoss {
   readonly reason: string;
   readonly reconnect: Disconnect["reconnect"];
   /** Whether the gateway rejected the token, or requires one. */
-  readonly isRefusal: boolean;
+  readonly isRejection: boolean;
 }
 
 const REFUSALS: readonly number[] = [CLOSE_CODES.NOT_AUTHENTICATED, CLOSE_CODES.FORBIDDEN];
@@ -16,15 +16,15 @@ const REFUSING_STATUSES = [401, 403];
 /** Returns the reason for a closed connection. Pure. */
 export function afterClose(code: number, words: string): LinkLoss {
   const reason = `The connection to the gateway was closed (${code}${words && `: ${words.replace(/\.$/, "")}`})`;
-  return { reason, reconnect: reconnectAfter(code), isRefusal: REFUSALS.includes(code) };
+  return { reason, reconnect: reconnectAfter(code), isRejection: REFUSALS.includes(code) };
 }
 
 /** Returns the reason for an HTTP error response. Pure. */
 export function afterStatus(status: number): LinkLoss {
-  return { reason: `The gateway responded with HTTP status ${status}`, reconnect: "soon", isRefusal: REFUSING_STATUSES.includes(status) };
+  return { reason: `The gateway responded with HTTP status ${status}`, reconnect: "soon", isRejection: REFUSING_STATUSES.includes(status) };
 }
 
 /** Returns the reason for a failed connection. Pure. */
 export function afterError(message: string): LinkLoss {
-  return { reason: `The connection to the gateway failed (${message})`, reconnect: "soon", isRefusal: false };
+  return { reason: `The connection to the gateway failed (${message})`, reconnect: "soon", isRejection: false };
 }

@@ -28,7 +28,7 @@ test.each([
   [["stray"], /stray/],
   [["--url"], /--url/],
   [["--token", "t", "--token-file", "f"], /--token-file/],
-])("%j is refused", (args, message) => {
+])("%j is rejected", (args, message) => {
   expect(() => readSettings(args, {})).toThrow(UsageError);
   expect(() => readSettings(args, {})).toThrow(message);
 });

@@ -7,7 +7,7 @@ import { countOf, fieldsOf, type Outcome, type RpcError, textOf } from "./rpc-me
 const RETRY_MS = 1_000;
 
 /** Returns an error of the bridge itself, in the same form as those of the gateway. */
-export function refusal(code: ErrorCode, message: string, facts: Omit<AcpErrorData, "code"> = {}): { readonly error: RpcError } {
+export function rejection(code: ErrorCode, message: string, facts: Omit<AcpErrorData, "code"> = {}): { readonly error: RpcError } {
   const data: AcpErrorData = { code, ...facts };
   return { error: { code: ERROR_CODES[code].rpcCode, message, data } };
 }
@@ -27,12 +27,12 @@ export function retryDelayOf(outcome: Outcome): number | null {
 export function outcomeUnknown(method: string): { readonly error: RpcError } {
   const code = method.startsWith("config/") ? "CONFIG_UNAVAILABLE" : "INTERNAL";
   const message = "The connection to the gateway was lost before the call was answered. Whether it took effect is unknown.";
-  return refusal(code, message, { outcomeUnknown: true });
+  return rejection(code, message, { outcomeUnknown: true });
 }
 
 /** Returns the error for a call that exceeds the gateway's size limit. */
 export function tooLarge(): { readonly error: RpcError } {
-  return refusal("MESSAGE_TOO_LARGE", `Message exceeds the maximum size of ${LIMITS.acpFrameBytes} bytes.`);
+  return rejection("MESSAGE_TOO_LARGE", `Message exceeds the maximum size of ${LIMITS.acpFrameBytes} bytes.`);
 }
 
 /** Marks a version conflict as uncertain: an earlier attempt of the same write may have caused it. */

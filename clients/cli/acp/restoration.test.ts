@@ -101,7 +101,7 @@ test("an attempt that was put off dies with its connection", () => {
   expect(world.toGateway).toEqual([]);
 });
 
-test("a prompt that is sent again and put off by the gateway goes on at the time that it names: its turn may run", () => {
+test("a prompt that is sent again and put off by the gateway continues at the time that it names: its turn may run", () => {
   const { world, prompts, resumes } = reconnected();
   answer(world, resumes.slow, OPENED);
   answer(world, world.sent("session/prompt").id, refused("RATE_LIMITED", { retryAfterMs: 4_000 }));
@@ -111,7 +111,7 @@ test("a prompt that is sent again and put off by the gateway goes on at the time
   expect(world.sent("session/prompt").id).toBe(prompts.slow);
 });
 
-test("a prompt that is put off by the gateway when it is sent the first time is refused", () => {
+test("a prompt that is put off by the gateway when it is sent the first time is rejected", () => {
   const world = new FakeWorld().begin().open();
   world.call(1, "session/prompt", promptOf("s"));
   world.refuse("session/prompt", "RATE_LIMITED", { retryAfterMs: 10 });
@@ -134,7 +134,7 @@ test("a gateway that shuts down while sessions are opened again fails nobody's c
   expect([world.sent("session/prompt").id, world.sent("session/prompt").id]).toEqual([prompts.fast, prompts.slow]);
 });
 
-test("a call that a gateway which shuts down has refused is not sent to it again, whatever opens meanwhile", () => {
+test("a call that a gateway which shuts down has rejected is not sent to it again, whatever opens meanwhile", () => {
   const { world, resumes } = reconnected();
   world.call(1, "session/list", {});
   world.refuse("session/list", "SHUTTING_DOWN");
@@ -156,7 +156,7 @@ test("a session that the editor is opening itself opens by that call, and its pr
   expect(world.sent("session/prompt").id).toBe(prompt.id);
 });
 
-test("a session that was open, and that the editor could not open anew, opens as it was", () => {
+test("a session that was open, and that the editor could not open again, opens as it was", () => {
   const world = new FakeWorld().begin().open();
   world.call(1, "session/prompt", promptOf("s"));
   world.call(2, "session/load", { sessionId: "s", cwd: "/elsewhere", mcpServers: [] });
@@ -172,7 +172,7 @@ test("a load that is given up because it gave offence leaves the session as it w
   const world = new FakeWorld().begin().open();
   world.call(1, "session/load", { sessionId: "s", cwd: "/w", mcpServers: [] });
   world.sent("session/load");
-  world.reconnect({ reason: "It took offence", reconnect: "never", isRefusal: false });
+  world.reconnect({ reason: "It took offence", reconnect: "never", isRejection: false });
   expect(world.heard({ id: 1 })).toMatchObject({ error: { data: { outcomeUnknown: true } } });
   expect(world.sent("session/resume").params).toMatchObject({ sessionId: "s", _meta: { afterSeq: 2 } });
 });

@@ -38,7 +38,7 @@ test.each([
   ["nothing", "", "INVALID_JSON", "null"],
   ["half an object", '{"jsonrpc":"2.0"', "INVALID_JSON", "null"],
   ["two objects", "{} {}", "INVALID_JSON", "null"],
-])("%s is refused", (_what, text, code, id) => {
+])("%s is rejected", (_what, text, code, id) => {
   expect(readMessage(text)).toMatchObject({ kind: "refused", code, id });
 });
 
@@ -59,7 +59,7 @@ test("parameters are passed on as they are, and left out where there are none", 
   expect(callText("1", 'a"b', {})).toBe('{"jsonrpc":"2.0","id":1,"method":"a\\"b","params":{}}');
 });
 
-test("the call that is taken back is named with every digit", () => {
+test("the call that is cancelled is named with every digit", () => {
   const params = (id: string) => `{"jsonrpc":"2.0","method":"$/cancel_request","params":{"requestId":${id}}}`;
   const read = (text: string) => cancelledId((JSON.parse(text) as { params: unknown }).params, text);
   expect(read(params("9007199254740993"))).toBe("9007199254740993");

@@ -45,7 +45,7 @@ export class Uplink {
   /** Whether the editor has set or removed the token. The bridge's own token is then not used, as it may belong to another user. */
   #isEditorsToken = false;
   #isWanted = false;
-  #isRefused = false;
+  #isRejected = false;
   /** Whether no connection was initialized yet. */
   #isFirst = false;
   /** Number of consecutive connections that were lost before they were stable. */
@@ -60,8 +60,8 @@ export class Uplink {
     this.#owner = owner;
   }
 
-  get isRefused(): boolean {
-    return this.#isRefused;
+  get isRejected(): boolean {
+    return this.#isRejected;
   }
 
   /** Connects for the first time. */
@@ -85,7 +85,7 @@ export class Uplink {
   /** Disconnects. `start` connects again. */
   stop(): void {
     this.#isWanted = false;
-    this.#isRefused = false;
+    this.#isRejected = false;
     this.#openSince = null;
     this.#cancelConnect();
     this.#cancelFirst();
@@ -125,19 +125,19 @@ export class Uplink {
     this.#owner.lost(loss);
     // The owner may have stopped the uplink.
     if (!this.#isWanted) return;
-    if (loss.isRefusal) this.#refused(loss.reason);
+    if (loss.isRejection) this.#refused(loss.reason);
     else this.#connectAfter(loss);
   }
 
-  /** Closes a connection that could not be initialized. @param isRefusal whether the token was rejected */
-  reject(reason: string, isRefusal: boolean): void {
+  /** Closes a connection that could not be initialized. @param isRejection whether the token was rejected */
+  reject(reason: string, isRejection: boolean): void {
     this.#ports.disconnect();
-    this.lost({ reason, reconnect: "soon", isRefusal });
+    this.lost({ reason, reconnect: "soon", isRejection });
   }
 
   #begin(): void {
     this.#isWanted = true;
-    this.#isRefused = false;
+    this.#isRejected = false;
     this.#attempt = 0;
     this.#ports.connect(this.#token);
   }
@@ -162,7 +162,7 @@ export class Uplink {
       this.#ports.connect(null);
     } else {
       this.#isWanted = false;
-      this.#isRefused = true;
+      this.#isRejected = true;
       this.#ports.note(`${reason}; the gateway requires another token`);
       this.#owner.refused(reason);
     }

@@ -20,7 +20,7 @@ const ATTEMPTS = 20;
 
 export async function list(line: CommandLine): Promise<ExitCode> {
   const found = await all(restClient(line).gateways.list(PAGE));
-  const heads = ["NAME", "ID", "STATE", "TURNS", "OWNS", "VERSION", "STARTED (UTC)", "LAST BEAT", "ADDRESS"];
+  const heads = ["NAME", "ID", "STATE", "TURNS", "OWNS", "VERSION", "STARTED (UTC)", "LAST HEARTBEAT", "ADDRESS"];
   return report(line, found, "No gateways.", heads, (gateway) => [
     gateway.name,
     gateway.id.slice(0, 8),

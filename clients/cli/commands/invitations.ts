@@ -31,8 +31,8 @@ export async function create(line: CommandLine): Promise<ExitCode> {
   else {
     const { email, mailed } = body;
     const address = oneLine(email ?? "", TEXT_LENGTH);
-    if (mailed) process.stderr.write(`This link was mailed to ${address}. It works once, and is not shown again.\n`);
-    else process.stderr.write(`${address === "" ? "" : "No mail was sent. "}Pass this link on. It works once, and is not shown again.\n`);
+    if (mailed) process.stderr.write(`This link was emailed to ${address}. It works once, and is not shown again.\n`);
+    else process.stderr.write(`${address === "" ? "" : "No email was sent. "}Pass this link on. It works once, and is not shown again.\n`);
     print(harmless(body.link));
   }
   return EXIT.done;

@@ -23,7 +23,7 @@ interface DeviceCode {
 export async function login(line: CommandLine): Promise<ExitCode> {
   const { url } = line.gateway;
   const { status, body } = await post(url, "device/code", { client_id: CLIENT_ID });
-  if (status === 404) throw new UsageError("This gateway has no accounts of its own. Set DIMINUENDO_TOKEN to a token of its issuer.");
+  if (status === 404) throw new UsageError("This gateway has no built-in accounts. Set DIMINUENDO_TOKEN to a token of its issuer.");
   if (status !== 200) throw new Error(`The gateway answered with status ${status}.`);
   const code = body as unknown as DeviceCode;
   print(`Open ${code.verification_uri_complete}\nand allow the code ${code.user_code}.`);
@@ -58,7 +58,7 @@ async function approved(url: string, { device_code, expires_in, interval }: Devi
     if (typeof body["refresh_token"] === "string") return body["refresh_token"];
     if (body["error"] === "slow_down" || status === 429) pause += 5000;
     else if (body["error"] !== "authorization_pending" && status < 500)
-      throw new Error(String(body["error_description"] ?? "The login was refused."));
+      throw new Error(String(body["error_description"] ?? "The login was denied."));
   }
   throw new Error("Nobody confirmed the code in time. Try again.");
 }

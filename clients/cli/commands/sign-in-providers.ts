@@ -39,7 +39,7 @@ export async function set(line: CommandLine): Promise<ExitCode> {
   else {
     const domains = body.domains.map((domain) => oneLine(domain, TEXT_LENGTH)).join(", ");
     const people =
-      domains === "" ? "Nobody can sign in there until an operator confirms a mail domain" : `People of ${domains} can sign in there`;
+      domains === "" ? "Nobody can sign in there until an operator confirms an email domain" : `People of ${domains} can sign in there`;
     process.stderr.write(`${people}. The redirect URL is ${oneLine(body.redirectUrl, 2000)}\n`);
   }
   return EXIT.done;

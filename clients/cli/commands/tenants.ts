@@ -80,7 +80,7 @@ async function move(line: CommandLine, action: "suspend" | "resume" | "archive",
 }
 
 function askForName(tenant: Tenant): Promise<string> {
-  const warning = `This removes the tenant ${tenant.id} for good: ${totalsOf(tenant)}.`;
+  const warning = `This permanently removes the tenant ${tenant.id}: ${totalsOf(tenant)}.`;
   return askToConfirm(`${warning}\nType its name, ${oneLine(tenant.name, TEXT_LENGTH)}, to confirm:`, "--name");
 }
 

@@ -22,7 +22,7 @@ export const BACKGROUND_COMMANDS: readonly Command[] = [
       event: {
         type: "string",
         value: "TYPE",
-        about: "beginning of the types of entries that start a run, for example turn.failed; repeat it for several",
+        about: "prefix of the types of entries that start a run, for example turn.failed; repeat it for several",
         multiple: true,
       },
       agent: { type: "string", value: "AGENT", about: "agent that does the work (default: that of the project, or of the gateway)" },
@@ -118,10 +118,10 @@ export const BACKGROUND_COMMANDS: readonly Command[] = [
       type: {
         type: "string",
         value: "TYPE",
-        about: "beginning of the types of entries, for example turn. or turn.failed; repeat it for several",
+        about: "prefix of the types of entries, for example turn. or turn.failed; repeat it for several",
         multiple: true,
       },
-      description: { type: "string", value: "TEXT", about: "text that tells people what the webhook is for" },
+      description: { type: "string", value: "TEXT", about: "purpose of the webhook" },
       ...COMMON,
     },
   },

@@ -44,7 +44,7 @@ export const EVERYDAY_COMMANDS: readonly Command[] = [
   },
   {
     name: "login",
-    about: "sign in at a gateway with accounts of its own",
+    about: "sign in at a gateway with built-in accounts",
     example: "diminuendo login --url https://agents.example.com",
     details:
       "You confirm in a browser, on any device. Commands then use this login, unless they get a token. Only acp needs one, because editors " +

@@ -27,7 +27,7 @@ export const GATEWAYS_COMMANDS: readonly Command[] = [
     about: "shut a gateway down after its running turns have ended",
     example: "diminuendo drain gateway-2",
     details:
-      "GATEWAY is a name, a host name, or the beginning of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted.",
+      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted.",
     arguments: [{ name: "GATEWAY", isOptional: true }],
     options: { "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" }, ...DATA_DIR_OPTION, ...COMMON },
   },

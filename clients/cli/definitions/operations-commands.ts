@@ -21,7 +21,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
   },
   {
     name: "restart",
-    about: "start the gateway again, while running turns go on",
+    about: "restart the gateway while running turns continue",
     example: "diminuendo restart --data-dir /var/lib/diminuendo",
     details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one.`,
     options: HOST_OPTIONS,
@@ -30,7 +30,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     name: "agent-host",
     about: "run agents outside of the gateway's container",
     example: "diminuendo agent-host --data-dir /var/lib/diminuendo",
-    details: "Runs until it is told to end. Gateways on the same data folder start their agents in it.",
+    details: "Runs until it is stopped. Gateways on the same data folder start their agents in it.",
     options: { ...DATA_DIR_OPTION, ...HELP_OPTION },
   },
   {
@@ -76,7 +76,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     name: "operator unlink",
     about: "let an account be linked to another user of a provider",
     example: "diminuendo operator unlink mia@acme.example",
-    details: `${ON_HOST} Use it if the same person has a new user at their company's provider, or the company has another provider. The next sign-in with this address gets the account, if the provider has verified the address.`,
+    details: `${ON_HOST} Use it if the same person has a new user at their single sign-on provider, or the provider was replaced. The next sign-in with this address gets the account, if the provider has verified the address.`,
     arguments: [{ name: "ADDRESS" }],
     options: HOST_OPTIONS,
   },
@@ -90,14 +90,14 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
   },
   {
     name: "operator domains list",
-    about: "list the mail domains that belong to tenants",
+    about: "list the email domains that belong to tenants",
     example: "diminuendo operator domains list",
     details: ON_HOST,
     options: { tenant: { ...TENANT_OPTION, about: "only those of this tenant" }, ...HOST_OPTIONS },
   },
   {
     name: "operator domains confirm",
-    about: "confirm that a mail domain belongs to a tenant",
+    about: "confirm that an email domain belongs to a tenant",
     example: "diminuendo operator domains confirm acme.example --tenant main",
     details: `${ON_HOST} The tenant's own sign-in provider can create accounts only for addresses of its domains.`,
     arguments: [{ name: "DOMAIN" }],
@@ -105,7 +105,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
   },
   {
     name: "operator domains remove",
-    about: "withdraw a mail domain from a tenant, whose members stay",
+    about: "withdraw an email domain from a tenant, whose members stay",
     example: "diminuendo operator domains remove acme.example --tenant main",
     details: ON_HOST,
     arguments: [{ name: "DOMAIN" }],

@@ -87,7 +87,7 @@ export const PEOPLE_COMMANDS: readonly Command[] = [
   { name: "roles list", about: "list the roles that members can have", example: "diminuendo roles list", options: COMMON },
   {
     name: "roles set",
-    about: "create or replace a role of the tenant's own",
+    about: "create or replace a custom role",
     example: "diminuendo roles set support --permission session:read --permission file:read",
     arguments: [ROLE],
     options: { description: { type: "string", value: "TEXT", about: "purpose of the role" }, ...PERMISSION_OPTION, ...COMMON },
@@ -101,13 +101,13 @@ export const PEOPLE_COMMANDS: readonly Command[] = [
   },
   {
     name: "sign-in-providers list",
-    about: "list the providers at which people of the tenant's company sign in",
+    about: "list the single sign-on (SSO) providers of the tenant",
     example: "diminuendo sign-in-providers list",
     options: COMMON,
   },
   {
     name: "sign-in-providers set",
-    about: "let people sign in at their company's OpenID Connect provider",
+    about: "set up single sign-on (SSO) with an OpenID Connect provider",
     example:
       "diminuendo sign-in-providers set acme --issuer https://login.acme.example --client-id diminuendo --secret-file secret --role member",
     arguments: [{ name: "NAME" }],
@@ -122,7 +122,7 @@ export const PEOPLE_COMMANDS: readonly Command[] = [
   },
   {
     name: "sign-in-providers delete",
-    about: "delete a sign-in provider, and sign out whoever signed in there",
+    about: "delete a single sign-on provider, and sign out whoever signed in there",
     example: "diminuendo sign-in-providers delete acme",
     arguments: [{ name: "NAME" }],
     options: COMMON,

@@ -7,7 +7,7 @@ const DAY_OPTIONS = {
   to: { type: "string", value: "DAY", about: "last day" },
 } as const satisfies Options;
 
-/** Commands that tell what has happened. */
+/** Commands that report what has happened. */
 export const REPORTS_COMMANDS: readonly Command[] = [
   {
     name: "inbox list",
@@ -113,7 +113,7 @@ export const REPORTS_COMMANDS: readonly Command[] = [
     ],
     options: {
       member: { type: "string", value: "USER", about: "limit of this member (default: that of the whole tenant)" },
-      "each-member": { type: "boolean", about: "limit of each member who has none of their own" },
+      "each-member": { type: "boolean", about: "default limit for members without an individual one" },
       soft: { type: "boolean", about: "set the soft limit" },
       ...COMMON,
     },

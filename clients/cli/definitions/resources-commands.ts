@@ -48,7 +48,7 @@ export const RESOURCES_COMMANDS: readonly Command[] = [
     name: "integrations connect",
     about: "connect a service such as GitHub, or change its connection",
     details:
-      "Secrets that you omit stay as they are. The settings are replaced as a whole. docs/guides/integrations.md tells which ones a service has.",
+      "Secrets that you omit stay as they are. The settings are replaced as a whole. docs/guides/integrations.md lists which ones a service has.",
     example: "diminuendo integrations connect github --token-file token",
     arguments: [{ name: "SERVICE" }],
     options: {
@@ -58,7 +58,7 @@ export const RESOURCES_COMMANDS: readonly Command[] = [
       "api-url": { type: "string", value: "URL", about: "URL of the service's API, for an installation of your own" },
       agent: { type: "string", value: "TYPE", about: "agent of the sessions that people start at the service" },
       project: { type: "string", value: "ID", about: "project of these sessions" },
-      strangers: { type: "string", value: "USER", about: "member with whose permissions others act (default: they are refused)" },
+      strangers: { type: "string", value: "USER", about: "member with whose permissions others act (default: they are rejected)" },
       label: { type: "string", value: "NAME", about: "label of Linear that gives an issue to the agent" },
       "working-state": { type: "string", value: "NAME", about: "state of an issue in Linear while the agent works" },
       "done-state": { type: "string", value: "NAME", about: "state of an issue in Linear when the agent has answered" },

@@ -21,7 +21,7 @@ export const ROOMS_COMMANDS: readonly Command[] = [
     arguments: [ROOM],
     options: {
       name: { type: "string", value: "NAME", about: "display name (default: the ID)" },
-      description: { type: "string", value: "TEXT", about: "text that tells people what the room is for" },
+      description: { type: "string", value: "TEXT", about: "purpose of the room" },
       event: { type: "string", value: "NAME", about: "event that the room accepts; repeat it for several", multiple: true },
       history: { type: "string", value: "COUNT", about: "number of events of each name that the room stores (default: none)" },
       "max-size": { type: "string", value: "COUNT", about: "maximum number of people (default: unlimited)" },

@@ -75,7 +75,7 @@ export const TENANTS_COMMANDS: readonly Command[] = [
   },
   {
     name: "tenants purge",
-    about: "remove all data of a tenant for good",
+    about: "permanently remove all data of a tenant",
     example: 'diminuendo tenants purge acme --name "Acme Ltd."',
     details: "Asks for the name of the tenant, and waits until the data is gone. The purge continues if the command is interrupted.",
     arguments: ID,

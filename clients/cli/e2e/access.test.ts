@@ -25,6 +25,6 @@ test("members get roles, predefined ones and the tenant's own", async () => {
   expect((await run(["members", "set-role", "jonas", "admin"])).output).toMatch(/^jonas +admin /m);
   expect(await run(["members", "set-role", "jonas", "nothing"])).toMatchObject({ code: 1, output: "" });
   expect((await run(["members", "remove", "jonas"])).output).not.toContain("jonas");
-  expect((await run(["invitations", "create", "--email", "jonas@example.com"])).errors).toContain("No mail was sent.");
+  expect((await run(["invitations", "create", "--email", "jonas@example.com"])).errors).toContain("No email was sent.");
   expect((await run(["invitations", "create", "--role", "viewer"])).output).toMatch(/^http\S+\/join\?\S+#\S+\n$/);
 });

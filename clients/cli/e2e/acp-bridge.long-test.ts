@@ -196,7 +196,7 @@ test("the token comes with the upgrade, from the file as it is at that time", as
   expect(bridge.lines.join("") + bridge.errors).not.toMatch(/first|second|third/);
 });
 
-test("a token file that cannot be read is said, and the rest goes on", async () => {
+test("a token file that cannot be read is said, and the rest continues", async () => {
   const gateway = await ScriptedAcpGateway.start();
   const bridge = new BridgeProcess(gateway.url, { args: ["--token-file", "/does/not/exist"] });
   const [connection] = await Promise.all([gateway.open(), bridge.ask("initialize", INITIALIZE)]);

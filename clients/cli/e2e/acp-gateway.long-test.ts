@@ -132,7 +132,7 @@ test("the network is cut again and again in the middle of a turn: every update c
   expect(placesOf(done(editor.updates))).toEqual(placesOf(done(control.updates)));
 });
 
-test("the network is away while a permission is given: the turn goes on when it is back", async () => {
+test("the network is away while a permission is given: the turn continues when it is back", async () => {
   const gateway = await sharedGateway();
   const proxy = await TcpProxy.start(gateway.url);
   const bridge = new BridgeProcess(proxy.url);
@@ -233,7 +233,7 @@ test("a prompt whose gateway is killed in the middle of the turn is answered whe
   expect(other.text).toBe(editor.text);
 });
 
-test("a gateway that shuts down and comes back is not noticed between two turns", async () => {
+test("a gateway that restarts is not noticed between two turns", async () => {
   const gateway = await sharedGateway();
   const editor = await Editor.start(new BridgeProcess(gateway.url, { args: ["--agent", "echo"] }));
   const sessionId = await editor.open();
@@ -246,7 +246,7 @@ test("a gateway that shuts down and comes back is not noticed between two turns"
   expect(said(editor.updates)).toEqual([]);
 });
 
-test("a subscription to the configuration goes on after the network was cut, with what was missed", async () => {
+test("a subscription to the configuration continues after the network was cut, with what was missed", async () => {
   const gateway = await sharedGateway();
   const proxy = await TcpProxy.start(gateway.url);
   const bridge = new BridgeProcess(proxy.url);

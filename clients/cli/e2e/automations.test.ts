@@ -33,7 +33,7 @@ test("an automation is created, planned, run, paused and deleted", async () => {
 
 test("an automation is defined by a file, and its decisions are made", async () => {
   const file = join(await temporaryFolder(), "release.json");
-  const steps = ["first", "second"].map((name) => ({ type: "approval", name, question: "Go on?" }));
+  const steps = ["first", "second"].map((name) => ({ type: "approval", name, question: "Continue?" }));
   await writeFile(file, `\uFEFF${JSON.stringify({ name: "Release", steps, triggers: [{ type: "webhook", scheme: "none" }] })}`);
   const created = await run("define", file);
   expect(created).toMatchObject({ code: 0, errors: expect.stringMatching(/Requests go to http\S+\/hooks\//) });

@@ -297,7 +297,7 @@ test("a session that is deleted ends the conversation", async () => {
   expect(client.conversation).toContain("The session was deleted.");
 });
 
-test("what cannot be done is said, and goes on", async () => {
+test("what cannot be done is said, and continues", async () => {
   const gateway = await sharedGateway();
   const client = await chat(gateway, "--agent", "echo");
   await client.finish("/read none.txt", "/files ../..", "/stop", "/dance", "/help", "still here");

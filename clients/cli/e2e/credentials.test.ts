@@ -9,7 +9,7 @@ async function run(args: readonly string[], input = ""): Promise<CommandResult> 
   return new CommandProcess(["credentials", ...args], { input, env }).result;
 }
 
-test("a credential is read from standard input, listed without its value, encrypted anew and removed", async () => {
+test("a credential is read from standard input, listed without its value, encrypted again and removed", async () => {
   const stored = await run(["set", "GITLAB_TOKEN"], "a secret value\n");
   expect(stored).toMatchObject({ code: 0, output: "", errors: expect.stringContaining("Stored GITLAB_TOKEN.") });
   const listed = await run(["list"]);

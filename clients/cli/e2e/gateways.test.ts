@@ -6,7 +6,7 @@ import { TestClient } from "../../../server/test/fixtures/test-client.ts";
 import { gatewaysNamed } from "../gateway-names.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
-test("a gateway is named by its name, its host, or the beginning of its ID", () => {
+test("a gateway is named by its name, its host, or a prefix of its ID", () => {
   const [one, two] = [
     { id: "abcd1111", name: "web:8080" },
     { id: "abcd2222", name: "web:8081" },

@@ -9,7 +9,7 @@ const strictGateway = shareStrictGateway();
 
 // ADVISORY
 
-test("ACP-JSONRPC-004: a method that is not known is refused as such", async () => {
+test("ACP-JSONRPC-004: a method that is not known is rejected as such", async () => {
   const agent = await start();
   expect((await agent.call("session/unknown", {})).error).toMatchObject({ code: -32601 });
   await agent.finish();
@@ -50,13 +50,13 @@ test("ACP-DELETE-002: deleting a session that is not there succeeds", async () =
   await agent.finish();
 });
 
-test("ACP-AUTH-001: a method of authentication that was not offered is refused", async () => {
+test("ACP-AUTH-001: a method of authentication that was not offered is rejected", async () => {
   const agent = await start();
   expect((await agent.call("authenticate", { methodId: "no-such-method" })).error).toBeDefined();
   await agent.finish();
 });
 
-test("ACP-AUTH-005: a token that is not valid is refused, and one may try again", async () => {
+test("ACP-AUTH-005: a token that is not valid is rejected, and one may try again", async () => {
   const agent = await start("echo", BARE, strictGateway());
   for (const token of ["bad", "worse"]) {
     expect((await agent.call("authenticate", { methodId: "token", _meta: { token } })).error).toBeDefined();
@@ -64,7 +64,7 @@ test("ACP-AUTH-005: a token that is not valid is refused, and one may try again"
   await agent.finish();
 });
 
-test("ACP-META-001: what stands in _meta is no reason to refuse anything", async () => {
+test("ACP-META-001: what stands in _meta is no reason to reject anything", async () => {
   const agent = await start("echo", { ...BARE, _meta: { "example.com/x": [1], traceparent: "00-0-0-00" } });
   const { sessionId } = await agent.newSession({ _meta: { "example.com/x": { deep: null } } });
   const prompt = [{ type: "text", text: "Hello", _meta: { y: 1 } }];
@@ -95,7 +95,7 @@ test("ACP-SHUTDOWN-001: the agent ends when its input does", async () => {
   expect(await agent.bridge.finish()).toBe(0);
 });
 
-test("ACP-SCHEMA-002: no message has a field of its own beside those of the protocol", async () => {
+test("ACP-SCHEMA-002: no message has a custom field beside those of the protocol", async () => {
   const agent = await start();
   const { sessionId } = await agent.newSession();
   await agent.prompt(sessionId);
@@ -134,7 +134,7 @@ test("ACP-INFO-INVALIDREQ-001: what is JSON but no request is answered as such",
 });
 
 test.each(["session/prompt", "session/load", "session/resume", "session/close", "session/set_mode"])(
-  "ACP-INFO-UNKNOWNSESSION-001: %s of a session that is not there is refused",
+  "ACP-INFO-UNKNOWNSESSION-001: %s of a session that is not there is rejected",
   async (method) => {
     const agent = await start();
     const params = { sessionId: randomUUID(), cwd: CWD, mcpServers: [], prompt: [{ type: "text", text: "x" }], modeId: "m" };

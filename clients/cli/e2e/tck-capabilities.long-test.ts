@@ -30,7 +30,7 @@ test("ACP-LOAD-002: the whole history comes before the answer, and nothing of it
   await agent.finish();
 });
 
-test("ACP-RESUME-001: a session can be resumed, and goes on", async () => {
+test("ACP-RESUME-001: a session can be resumed, and continues", async () => {
   const agent = await start();
   expect(agent.sessionCapabilities["resume"]).toEqual({});
   const { sessionId } = await agent.newSession();
@@ -96,7 +96,7 @@ test("ACP-CLOSE-002: a prompt that runs when its session is closed is cancelled"
   await agent.finish();
 });
 
-test("ACP-ADDDIRS-001: additional folders are not advertised, and are refused by their name when they are given", async () => {
+test("ACP-ADDDIRS-001: additional folders are not advertised, and are rejected by their name when they are given", async () => {
   const agent = await start();
   expect(agent.sessionCapabilities).not.toHaveProperty("additionalDirectories");
   const { sessionId } = await agent.newSession();
@@ -168,7 +168,7 @@ test.each([
   await agent.finish();
 });
 
-test("ACP-AUTH-003: where authentication is advertised, session/new without it is refused as such", async () => {
+test("ACP-AUTH-003: where authentication is advertised, session/new without it is rejected as such", async () => {
   const agent = await start("echo", BARE, strictGateway());
   expect(agent.initialized["authMethods"]).toMatchObject([{ id: "token" }]);
   expect((await agent.call("session/new", { cwd: CWD, mcpServers: [] })).error).toMatchObject({ code: -32000 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PATIENTLY, testClient } from "./testing/client.ts";
 import { ScriptedCluster } from "./testing/scripted-cluster.ts";
-import { Refusal, ScriptedNode, SILENCE } from "./testing/scripted-node.ts";
+import { Rejection, ScriptedNode, SILENCE } from "./testing/scripted-node.ts";
 
 test("a write goes to the leader directly, also when only another node was given", async () => {
   const cluster = await ScriptedCluster.start();
@@ -66,8 +66,8 @@ test("when the leader is killed, writes that were not under way wait for the nex
 test("nodes that send a call to each other are not asked without end", async () => {
   const [one, two] = [await ScriptedNode.start({ id: "n1" }), await ScriptedNode.start({ id: "n2" })];
   let isOver = false;
-  one.script = () => (isOver ? { version: 1 } : new Refusal("NOT_LEADER", { leader: two.address }));
-  two.script = () => new Refusal("NOT_LEADER", { leader: one.address });
+  one.script = () => (isOver ? { version: 1 } : new Rejection("NOT_LEADER", { leader: two.address }));
+  two.script = () => new Rejection("NOT_LEADER", { leader: one.address });
   for (const node of [one, two]) node.status = () => SILENCE;
   const client = testClient([one.address, two.address]);
   const written = client.set("a", "k", 1);
@@ -159,7 +159,7 @@ test("a node whose disk fails is left alone while another one is there", async (
   const cluster = await ScriptedCluster.start(2);
   const client = testClient(cluster.addresses);
   await client.set("a", "k", 1);
-  cluster.node("n1").script = () => new Refusal("STORAGE_FAILED");
+  cluster.node("n1").script = () => new Rejection("STORAGE_FAILED");
   cluster.elect("n2");
   for (let count = 0; count < 10; count += 1) await expect(client.get("a", "k")).resolves.toMatchObject({ value: 1 });
   await client.set("a", "k", 2);

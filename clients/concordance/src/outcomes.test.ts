@@ -3,7 +3,7 @@ import { ConcordanceError, ConnectionError, OutcomeUnknownError } from "./cluste
 import type { ConcordanceClient } from "./index.ts";
 import { PATIENTLY, testClient } from "./testing/client.ts";
 import { ScriptedCluster } from "./testing/scripted-cluster.ts";
-import { Refusal, type Script, ScriptedNode, SILENCE } from "./testing/scripted-node.ts";
+import { Rejection, type Script, ScriptedNode, SILENCE } from "./testing/scripted-node.ts";
 
 /** Executes the first call, and loses its answer with the connection. */
 async function losingFirstAnswer(isDone: boolean): Promise<{ cluster: ScriptedCluster; client: ConcordanceClient }> {
@@ -70,20 +70,20 @@ test("a conflict of a first attempt is a conflict", async () => {
   expect(error).toMatchObject({ code: "CAS_CONFLICT", currentVersion: 1, retryable: false });
 });
 
-test("a conflict after refusals that certainly did nothing is a conflict, too", async () => {
+test("a conflict after rejections that certainly did nothing is a conflict, too", async () => {
   const cluster = await ScriptedCluster.start(1);
   const client = testClient(cluster.addresses);
   await client.set("a", "k", 1);
   const node = cluster.node("n1");
   const works = cluster.scriptOf(node);
-  const refusals = [new Refusal("NO_LEADER"), new Refusal("OVERLOADED")];
+  const refusals = [new Rejection("NO_LEADER"), new Rejection("OVERLOADED")];
   node.script = (call) => refusals.shift() ?? works(call);
   await expect(client.set("a", "k", 2, { cas: 7 })).rejects.toMatchObject({ code: "CAS_CONFLICT" });
 });
 
 test.each(["PROPOSAL_TIMEOUT", "INTERNAL"] as const)("%s leaves a blind write unknown, and repeats one of a version", async (code) => {
   const node = await ScriptedNode.start();
-  const refusals = [new Refusal(code), new Refusal(code)];
+  const refusals = [new Rejection(code), new Rejection(code)];
   node.script = () => refusals.shift() ?? { version: 5 };
   const client = testClient([node.address]);
   await expect(client.delete("a", "k")).rejects.toMatchObject({ name: "OutcomeUnknownError", cause: { code } });
@@ -93,7 +93,7 @@ test.each(["PROPOSAL_TIMEOUT", "INTERNAL"] as const)("%s leaves a blind write un
 
 test("in a batch, one write of a version is enough for all of it to be repeated", async () => {
   const node = await ScriptedNode.start();
-  const refusals = [new Refusal("PROPOSAL_TIMEOUT"), new Refusal("CAS_CONFLICT", { currentVersion: 8, operation: 1 })];
+  const refusals = [new Rejection("PROPOSAL_TIMEOUT"), new Rejection("CAS_CONFLICT", { currentVersion: 8, operation: 1 })];
   node.script = () => refusals.shift() ?? {};
   const client = testClient([node.address]);
   const blind = { op: "set", namespace: "a", key: "k", value: 1 } as const;
@@ -105,9 +105,9 @@ test("in a batch, one write of a version is enough for all of it to be repeated"
   expect(node.calls).toHaveLength(2);
 });
 
-test("whatever else a repeated write is refused with does not say that its first attempt did nothing", async () => {
+test("whatever else a repeated write is rejected with does not say that its first attempt did nothing", async () => {
   const node = await ScriptedNode.start();
-  const refusals = [new Refusal("PROPOSAL_TIMEOUT"), new Refusal("READ_ONLY")];
+  const refusals = [new Rejection("PROPOSAL_TIMEOUT"), new Rejection("READ_ONLY")];
   node.script = () => refusals.shift() ?? {};
   await expect(testClient([node.address]).set("a", "k", 1, { cas: 1 })).rejects.toMatchObject({
     name: "OutcomeUnknownError",
@@ -116,10 +116,10 @@ test("whatever else a repeated write is refused with does not say that its first
 });
 
 test.each(["NO_LEADER", "OVERLOADED", "CHANGE_PENDING", "STORAGE_FAILED", "SHUTTING_DOWN"] as const)(
-  "a blind write that is refused with %s is sent again",
+  "a blind write that is rejected with %s is sent again",
   async (code) => {
     const node = await ScriptedNode.start();
-    const refusals = [new Refusal(code), new Refusal(code)];
+    const refusals = [new Rejection(code), new Rejection(code)];
     node.script = () => refusals.shift() ?? { version: 1 };
     await expect(testClient([node.address]).set("a", "k", 1)).resolves.toEqual({ version: 1 });
   },
@@ -128,7 +128,7 @@ test.each(["NO_LEADER", "OVERLOADED", "CHANGE_PENDING", "STORAGE_FAILED", "SHUTT
 test.each(["INVALID_REQUEST", "TOO_LARGE", "READ_ONLY", "UNKNOWN_MEMBER", "LAST_VOTER", "TRANSFER_FAILED"] as const)(
   "%s is told at once",
   async (code) => {
-    const node = await ScriptedNode.start({ script: () => new Refusal(code) });
+    const node = await ScriptedNode.start({ script: () => new Rejection(code) });
     await expect(testClient([node.address]).remove("n9")).rejects.toMatchObject({ name: "ConcordanceError", code });
     expect(node.calls).toHaveLength(1);
   },
@@ -171,7 +171,7 @@ test("a cluster without a leader is told apart from nodes that cannot be reached
   for (const address of cluster.addresses) expect((error as Error).message).toContain(`${address} cannot be reached`);
 });
 
-test("a key that is not known is refused at once, by its code", async () => {
+test("a key that is not known is rejected at once, by its code", async () => {
   const { createServer } = await import("node:http");
   const server = createServer();
   server.on("upgrade", (_request, socket) => {
@@ -240,7 +240,7 @@ test("a client that is closed says of each call what became of it, and takes no 
   await expect.poll(() => node.connections.size, PATIENTLY).toBe(0);
 });
 
-test("options that cannot be meant are refused", () => {
+test("options that cannot be meant are rejected", () => {
   expect(() => testClient([])).toThrow(TypeError);
   expect(() => testClient(["nowhere"])).toThrow(TypeError);
   expect(() => testClient(["a:1"], { timeoutMs: 0 })).toThrow(TypeError);

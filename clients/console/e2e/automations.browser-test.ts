@@ -24,7 +24,7 @@ async function open(path: string) {
   return openConsole(await browser(), `${url}/${path}`, { reducedMotion: "reduce", timezoneId: "Europe/Vienna" });
 }
 
-test("a workflow is made from an example, runs, and goes on when a person approves it", async () => {
+test("a workflow is made from an example, runs, and continues when a person approves it", async () => {
   const { page, complaints } = await open("automations");
   await page.getByRole("button", { name: "Plan, decide, do" }).click();
   await page.getByLabel("Agent of steps without their own").selectOption("echo");
@@ -75,7 +75,7 @@ test("every trigger can be set, and a pattern that is none says so before the au
   await page.getByLabel("Only in some hours of the day").check();
   await page.getByRole("checkbox", { name: "Sunday" }).uncheck();
   await page.getByRole("button", { name: "When a service calls" }).click();
-  await page.getByLabel("Tell me the answer").selectOption("findings");
+  await page.getByLabel("Send me the answer").selectOption("findings");
   await inspect(page);
   await page.getByRole("button", { name: "New automation" }).click();
 

@@ -12,7 +12,7 @@ export interface ConsolePage {
   readonly complaints: string[];
 }
 
-/** Opens a page of the console in a browser profile of its own. */
+/** Opens a page of the console in its own browser profile. */
 export async function openConsole(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<ConsolePage> {
   const context = await browser.newContext({ viewport: DESK, ...options });
   context.setDefaultTimeout(60_000);

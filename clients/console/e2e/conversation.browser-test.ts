@@ -4,8 +4,8 @@ import { startBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 
-/** A picture of one pixel. */
-const PICTURE = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==", "base64");
+/** An image of one pixel. */
+const PNG = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==", "base64");
 
 /** Starts a task, and waits for its first permission request. */
 async function startTask(page: Page, prompt: string): Promise<void> {
@@ -81,14 +81,14 @@ async function idsOf(gateway: GatewayProcess, list: "files" | "sessions"): Promi
   return items.map(({ id }) => id);
 }
 
-test("a picture stays with its draft and its prompt, also when the turn is run again or taken back", async () => {
+test("an image stays with its draft and its prompt, also when the turn is run again or rewound", async () => {
   const gateway = await GatewayProcess.start();
   const browser = await startBrowser();
   const { page, complaints } = await openConsole(browser, gateway.url);
-  const attachPicture = () => page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PICTURE });
+  const attachImage = () => page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PNG });
   const remove = page.getByRole("button", { name: "Remove dot.png" });
   const field = page.getByRole("textbox", { name: "Describe a task" });
-  await attachPicture();
+  await attachImage();
   await page.waitForFunction(() => sessionStorage.getItem("files new")?.includes("dot.png"));
   await page.getByRole("link", { name: "Settings" }).first().click();
   await page.getByRole("heading", { name: "Settings" }).waitFor();
@@ -105,28 +105,28 @@ test("a picture stays with its draft and its prompt, also when the turn is run a
   expect(await field.inputValue()).toBe("What is this?");
   expect(await idsOf(gateway, "sessions")).toEqual([]);
   await remove.click();
-  await attachPicture();
+  await attachImage();
   await field.press("Enter");
-  const picture = page.locator(".prompt").getByRole("img", { name: "dot.png" });
-  await picture.waitFor();
+  const image = page.locator(".prompt").getByRole("img", { name: "dot.png" });
+  await image.waitFor();
   await page.reload();
-  await picture.waitFor();
-  expect(await picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
+  await image.waitFor();
+  expect(await image.evaluate((element: HTMLImageElement) => element.naturalWidth)).toBe(1);
   // Removing the file from the draft has freed its quota.
   expect(await (await fetch(`${gateway.url}/api/v1/files/usage`)).json()).toMatchObject({ deletedBytes: 0, files: 1 });
   expect(complaints).toEqual([]);
   await gateway.kill();
   await gateway.restart();
   await page.getByRole("button", { name: "Run it again" }).click();
-  await picture.nth(1).waitFor();
+  await image.nth(1).waitFor();
   await page.getByRole("button", { name: "Stop" }).click();
   page.once("dialog", (dialog) => dialog.accept());
-  await page.getByRole("button", { name: "Take back" }).nth(1).click();
+  await page.getByRole("button", { name: "Rewind" }).nth(1).click();
   await remove.waitFor();
-  expect(await picture.count()).toBe(1);
+  expect(await image.count()).toBe(1);
 });
 
-test("a turn that is taken back leaves the page, and its prompt can be changed", async () => {
+test("a turn that is rewound leaves the page, and its prompt can be changed", async () => {
   const gateway = await GatewayProcess.start();
   const browser = await startBrowser();
   const { page, complaints } = await openConsole(browser, gateway.url);
@@ -134,7 +134,7 @@ test("a turn that is taken back leaves the page, and its prompt can be changed",
   await page.getByRole("textbox", { name: "Describe a task" }).fill("first");
   await page.keyboard.press("Enter");
   const field = page.getByRole("textbox", { name: "What should the agent do?" });
-  const buttons = page.getByRole("button", { name: "Take back" });
+  const buttons = page.getByRole("button", { name: "Rewind" });
   await buttons.first().waitFor();
   await field.fill("second");
   await field.press("Enter");
@@ -152,7 +152,7 @@ test("a gateway that is killed in the middle of a turn and returns leaves the pa
   const browser = await startBrowser();
   const { page } = await openConsole(browser, gateway.url);
   await startTask(page, "/hello Ada");
-  await page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PICTURE });
+  await page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PNG });
   await page.getByText("Files go with the next task").waitFor();
   await page.getByRole("button", { name: "Remove dot.png" }).click();
   await page.getByRole("radio", { name: "Guide now" }).waitFor({ state: "attached" });

@@ -98,7 +98,7 @@ test("text that tries to be HTML stays text, and a link that is a script is none
   expect(complaints).toEqual([]);
 });
 
-test("an archived session is found by its name and in the list, and goes on when it is unarchived", async () => {
+test("an archived session is found by its name and in the list, and continues when it is unarchived", async () => {
   const browser = await startBrowser();
   const { page, complaints } = await openedOn(browser, DESK);
   await page.getByLabel("Agent").selectOption("echo");

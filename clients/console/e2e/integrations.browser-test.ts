@@ -49,6 +49,6 @@ test("an owner connects Slack, sees the account, and disconnects it", async () =
   await page.getByRole("button", { name: "Disconnect" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Disconnect" }).click();
   await page.getByRole("button", { name: "Connect Slack" }).waitFor();
-  // The browser reports the refusal of the wrong token.
+  // The browser reports the rejection of the wrong token.
   expect(complaints).toHaveLength(1);
 });

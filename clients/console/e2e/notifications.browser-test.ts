@@ -8,7 +8,7 @@ test("a hidden page notifies of a request, and a tap on the notification opens i
   const gateway = await GatewayProcess.start();
   const browser = await startBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
-  await page.getByRole("switch", { name: "Tell me when an agent needs me" }).check();
+  await page.getByRole("switch", { name: "Notify me when an agent needs me" }).check();
   await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
   const client = new DiminuendoClient({ url: gateway.url });
   await client.connect();

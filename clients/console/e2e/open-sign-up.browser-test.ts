@@ -4,7 +4,7 @@ import { startMailServer } from "../../../server/test/fixtures/mail-server.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("somebody without an invitation creates an account, and continues after opening the link in the mail", {
+test("somebody without an invitation creates an account, and continues after opening the link in the email", {
   timeout: 400_000,
 }, async () => {
   const mail = await startMailServer();

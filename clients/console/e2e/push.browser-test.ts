@@ -85,7 +85,7 @@ test("a browser registers for push messages, and the button of one answers an ag
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.goBack();
-  await page.getByRole("checkbox", { name: "An agent waits for my answer: Mail" }).waitFor();
+  await page.getByRole("checkbox", { name: "An agent waits for my answer: Email" }).waitFor();
   await expectNoOverflow(page);
   client.close();
   expect(complaints).toEqual([]);

@@ -11,7 +11,7 @@ const browser = shareBrowser();
 /** Answers the browser's next question for a confirmation. */
 const agree = (page: Page) => page.once("dialog", (dialog) => void dialog.accept());
 
-test("a reviewer quotes a line, restores a version, and takes back the last turn", async () => {
+test("a reviewer quotes a line, restores a version, and rewinds the last turn", async () => {
   const { url } = await gateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
@@ -40,7 +40,7 @@ test("a reviewer quotes a line, restores a version, and takes back the last turn
   await page.getByRole("link", { name: /^Changes/ }).click();
   await page.getByRole("radio", { name: "Last turn" }).check();
   agree(page);
-  await page.getByRole("button", { name: "Take back this turn" }).click();
+  await page.getByRole("button", { name: "Rewind this turn" }).click();
   await page.waitForFunction(() => document.querySelector("textarea")?.value === "/hello Grace");
   const { messages } = await client.getHistory({ sessionId: session.id });
   expect(messages.filter(({ role }) => role === "user").map(({ text }) => text)).toEqual(["/hello Ada"]);

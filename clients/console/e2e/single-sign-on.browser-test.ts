@@ -9,7 +9,7 @@ import { CommandProcess } from "../../cli/testing/command-process.ts";
 import { startBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("an owner sets a company up as the manual says, and its people sign in by a button", { timeout: 400_000 }, async () => {
+test("an owner sets up single sign-on as the manual says, and people sign in by a button", { timeout: 400_000 }, async () => {
   const gateway = await IdentityGateway.start({ SIGN_IN_PROVIDER_NETWORKS: "127.0.0.1" });
   const owner = await gateway.owner();
   const employee = { sub: "7", email: "jonas@acme.example", name: "Jonas" };
@@ -43,14 +43,14 @@ test("an owner sets a company up as the manual says, and its people sign in by a
   await page.getByRole("button", { name: "Continue with Acme" }).click();
   await page.waitForURL(`${gateway.url}/`);
   await page.goto(`${gateway.url}/account`);
-  await page.getByRole("heading", { name: "Company sign-in" }).waitFor();
-  await page.getByText("You have signed in at your company.").waitFor();
+  await page.getByRole("heading", { name: "Single sign-on" }).waitFor();
+  await page.getByText("You have signed in with single sign-on.").waitFor();
   expect(await page.getByRole("button", { name: /Add a passkey|Turn on|Change password/ }).count()).toBe(0);
   await expectNoOverflow(page);
   await page.getByRole("button", { name: "Sign out" }).first().click();
   await page.getByRole("button", { name: "Continue with Acme" }).waitFor();
   await page.goto(`${gateway.url}/sign-in?error=FOREIGN_ADDRESS&error_description=Call+0900`);
-  await page.getByRole("alert").getByText("outside of the company's mail domains").waitFor();
+  await page.getByRole("alert").getByText("outside of the company's email domains").waitFor();
   expect(await page.content()).not.toContain("0900");
   expect(complaints).toEqual([]);
 });

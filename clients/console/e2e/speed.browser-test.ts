@@ -7,8 +7,8 @@ import { MeasuredPage, startBrowser } from "../../../scripts/bench/browser.ts";
 import { ConsoleScenes } from "../../../scripts/bench/console-scenes.ts";
 
 /*
- * Budgets of processor time. `npm run bench -- console` measures the time that passes. On a busy machine, the same work takes up to
- * twice as much processor time.
+ * Budgets of CPU time. `npm run bench -- console` measures the time that passes. On a busy machine, the same work takes up to
+ * twice as much CPU time.
  */
 
 let folder: string;
@@ -26,11 +26,11 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
-test("a session of 10,000 events opens within two seconds of processor time", async () => {
+test("a session of 10,000 events opens within two seconds of CPU time", async () => {
   const sessionId = await scenes.history(10_000);
   const page = await MeasuredPage.open(browser);
   await page.load(`${scenes.url}/s/${sessionId}`, ".turn:last-child.finished");
-  expect(await page.processorMs()).toBeLessThan(2000);
+  expect(await page.cpuMs()).toBeLessThan(2000);
 });
 
 test("while an agent writes 1,000 tokens a second, no frame takes more than 50 ms", async () => {

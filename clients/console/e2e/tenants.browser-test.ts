@@ -43,11 +43,11 @@ test("an operator adds a tenant and a flag, purges the tenant, and resumes their
 
   await act("Acme <Ltd>", "Purge");
   await dialog.getByLabel("Name of the tenant").fill("acme");
-  await press("Purge for good");
+  await press("Purge permanently");
   await dialog.getByText("This is not the name of the tenant.").waitFor();
   expect(await findings(page)).toEqual([]);
   await dialog.getByLabel("Name of the tenant").fill("Acme <Ltd>");
-  await press("Purge for good");
+  await press("Purge permanently");
   await page.getByText(/^Purged since/).waitFor();
   expect(complaints).toEqual([]);
 

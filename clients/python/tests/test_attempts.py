@@ -88,7 +88,7 @@ async def test_what_was_not_sent_is_made_again_whatever_it_is() -> None:
     assert [destination.address for destination in asked] == ["a:1", "b:1"]
 
 
-async def test_a_repeated_write_that_is_refused_may_have_met_its_own_work() -> None:
+async def test_a_repeated_write_that_is_rejected_may_have_met_its_own_work() -> None:
     with pytest.raises(OutcomeUnknownError) as unknown:
         await make_call(nodes(), plan("conditional"), script(LOST, CONFLICT)[1])
     assert unknown.value.current_version == 4
@@ -115,7 +115,7 @@ async def test_nobody_waits_for_ever(retry_policy: CallRetryPolicy, problem: Exc
     assert time.monotonic() - began < 1
 
 
-def test_pauses_grow_slowly_to_their_limit_and_are_not_all_the_same() -> None:
+def test_backoff_grows_slowly_to_its_limit_and_has_jitter() -> None:
     pauses = [pause(failures, 0.0) for failures in range(1000)]
     assert pauses == sorted(pauses)
     assert (pauses[0] < 0.03, pauses[5] < 0.06, pauses[-1]) == (True, True, MAX_PAUSE)

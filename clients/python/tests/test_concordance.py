@@ -82,7 +82,7 @@ async def test_entries_are_written_read_listed_and_deleted(concordance: Concorda
         assert (await client.delete("a/c", "k0", cas=1))["deleted"] is True
 
 
-async def test_a_refusal_says_all_that_the_cluster_said(concordance: ConcordanceProcess) -> None:
+async def test_a_rejection_says_all_that_the_cluster_said(concordance: ConcordanceProcess) -> None:
     async with ConcordanceClient([concordance.address], KEY) as client:
         await client.set("r", "k", 1)
         with pytest.raises(ConcordanceError) as conflict:

@@ -37,7 +37,7 @@ async def test_a_listing_has_all_pages(gateway: GatewayProcess) -> None:
         assert [item["value"] for item in listing.items] == list(range(1200))
 
 
-async def test_a_refusal_names_the_version_and_the_operation(gateway: GatewayProcess) -> None:
+async def test_a_rejection_names_the_version_and_the_operation(gateway: GatewayProcess) -> None:
     async with ConfigClient(gateway.url) as config:
         await config.set("user", "refusal", 1)
         with pytest.raises(ConfigError) as refused:
@@ -105,7 +105,7 @@ async def test_what_a_function_raises_ends_its_subscription(gateway: GatewayProc
             await asyncio.wait_for(changes.ended(), 10)
 
 
-async def test_a_closed_client_refuses_and_its_subscriptions_end(gateway: GatewayProcess) -> None:
+async def test_a_closed_client_rejects_and_its_subscriptions_end(gateway: GatewayProcess) -> None:
     config = ConfigClient(gateway.url)
     changes = config.subscribe("user")
     await changes.opened()

@@ -91,7 +91,7 @@ async def test_a_repeated_write_that_meets_another_version_may_have_met_its_own(
     assert (unknown.value.current_version, refused.value.current_version) == (4, 4)
 
 
-async def test_a_refusal_that_leaves_the_outcome_open_says_so_for_writes_only() -> None:
+async def test_a_rejection_that_leaves_the_outcome_open_says_so_for_writes_only() -> None:
     calls, wire = ConfigCalls(5, 10), Wire()
     calls.connected(wire)
     written = calls.add("config/set", write())
@@ -132,7 +132,7 @@ async def test_when_the_client_is_closed_what_was_sent_is_unknown_and_what_was_n
         await waiting
 
 
-async def test_a_call_that_would_cost_the_connection_is_refused_here() -> None:
+async def test_a_call_that_would_cost_the_connection_is_rejected_here() -> None:
     calls, wire = ConfigCalls(5, 10), Wire()
     calls.connected(wire)
     with pytest.raises(ConfigError) as refused:

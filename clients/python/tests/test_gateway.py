@@ -31,7 +31,7 @@ async def test_a_turn_can_be_looped_over_by_several_and_afterwards(gateway: Gate
         assert await turn.ended() == first[-1]
 
 
-async def test_messages_answers_and_refusals_find_each_other(gateway: GatewayProcess) -> None:
+async def test_messages_answers_and_rejections_find_each_other(gateway: GatewayProcess) -> None:
     async with GatewayClient(gateway.url) as client:
         unknown = client.read_file(session_id="00000000-0000-4000-8000-000000000000", path="a")
         wrong = client.list_sessions(limit=0)
@@ -44,7 +44,7 @@ async def test_messages_answers_and_refusals_find_each_other(gateway: GatewayPro
         assert (invalid.code, invalid.details[0]["path"]) == ("INVALID_MESSAGE", "/limit")
 
 
-async def test_more_messages_than_the_limit_allows_are_paced_and_none_is_refused(own_gateway: GatewayProcess) -> None:
+async def test_more_messages_than_the_limit_allows_are_paced_and_none_is_rejected(own_gateway: GatewayProcess) -> None:
     async with GatewayClient(own_gateway.url) as client:
         pongs = await asyncio.gather(*(client.ping(ts=number) for number in range(75)))
         assert [pong.get("clientTs") for pong in pongs] == list(range(75))
@@ -125,7 +125,7 @@ async def test_what_is_deleted_ends_with_a_word(gateway: GatewayProcess) -> None
             assert [event async for event in loop] == []
 
 
-async def test_a_closed_client_refuses_and_may_be_opened_again(gateway: GatewayProcess) -> None:
+async def test_a_closed_client_rejects_and_may_be_opened_again(gateway: GatewayProcess) -> None:
     client = GatewayClient(gateway.url)
     with pytest.raises(ClosedError):
         await client.ping()

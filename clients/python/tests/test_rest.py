@@ -124,7 +124,7 @@ async def test_nobody_waits_for_ever() -> None:
             await rest.sessions.list()
 
 
-async def test_a_refusal_says_all_that_the_gateway_said(gateway: GatewayProcess) -> None:
+async def test_a_rejection_says_all_that_the_gateway_said(gateway: GatewayProcess) -> None:
     async with RestClient(gateway.url) as rest:
         with pytest.raises(RestError) as missing:
             await rest.sessions.read(session_id="00000000-0000-4000-8000-000000000000")
@@ -172,7 +172,7 @@ async def test_a_stream_that_is_cut_off_again_and_again_goes_on_without_a_gap(ga
         assert paged[: len(events)] == events
 
 
-async def test_a_stream_of_a_session_that_is_not_there_is_refused(gateway: GatewayProcess) -> None:
+async def test_a_stream_of_a_session_that_is_not_there_is_rejected(gateway: GatewayProcess) -> None:
     async with RestClient(gateway.url) as rest:
         with pytest.raises(RestError, match="SESSION_NOT_FOUND"):
             await anext(rest.sessions.events_stream(session_id="00000000-0000-4000-8000-000000000000"))

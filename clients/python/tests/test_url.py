@@ -23,13 +23,13 @@ def test_any_address_of_a_gateway_leads_to_it(given: str, socket: str, http: str
 
 
 @pytest.mark.parametrize("given", ["", "h:8080", "ftp://h", "http://", "/ws"])
-def test_what_is_no_address_of_a_gateway_is_refused(given: str) -> None:
+def test_what_is_no_address_of_a_gateway_is_rejected(given: str) -> None:
     with pytest.raises(ValueError, match="Invalid gateway URL"):
         GatewayClient(given)
 
 
 @pytest.mark.parametrize("given", ["", "h", "h:", "h:65536", "h:1/x", "https://h:1", "a b:1", "h:1:2"])
-def test_what_is_no_address_of_a_node_is_refused(given: str) -> None:
+def test_what_is_no_address_of_a_node_is_rejected(given: str) -> None:
     with pytest.raises(ValueError, match="Invalid node address"):
         ConcordanceClient([given], "key")
 

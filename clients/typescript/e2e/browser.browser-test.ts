@@ -68,7 +68,7 @@ test("a page follows the configuration that another client of it writes", async 
   expect(told).toEqual(values);
 });
 
-test("a page whose gateway is killed comes back, and has every event of its session once and in order", async () => {
+test("a page whose gateway is killed reconnects, and has every event of its session once and in order", async () => {
   const gateway = await GatewayProcess.start();
   const page = await openPage();
   await join(page, gateway.url);
@@ -82,7 +82,7 @@ test("a page whose gateway is killed comes back, and has every event of its sess
   expect(seqs).toEqual(seqs.map((_, index) => index + 1));
 });
 
-test("a page of an origin that is not allowed is refused by a gateway that is not in dev mode", async () => {
+test("a page of an origin that is not allowed is rejected by a gateway that is not in dev mode", async () => {
   const gateway = await GatewayProcess.start({
     DEV_MODE: "false",
     AUTH_URL: "http://127.0.0.1:9",

@@ -46,7 +46,7 @@ test("a list of several pages is whole, and a subscription from it misses nothin
   });
 });
 
-test("a batch across scopes is done whole or not at all, and is refused with the operation that did not fit", async () => {
+test("a batch across scopes is done whole or not at all, and is rejected with the operation that did not fit", async () => {
   const gateway = await sharedGateway();
   const client = testConfigClient(gateway.url);
   const sessions = testClient(gateway.url);
@@ -110,7 +110,7 @@ test("counting under a condition over a line that is cut counts right, but for w
   expect(unknown).toBeLessThanOrEqual(12);
 });
 
-test("a gateway that is killed and comes back goes on with reads, and with subscriptions where they were", async () => {
+test("a gateway that is killed and restarted continues reads, and subscriptions where they were", async () => {
   const gateway = await sharedGateway();
   const client = testConfigClient(gateway.url);
   const changes = client.subscribe(USER);

@@ -138,7 +138,7 @@ test("a turn that was asked for while the gateway was killed runs once", async (
   expect(log.filter(({ type }) => type === "turn_started")).toHaveLength(4);
 });
 
-test("a cursor that was kept goes on in another client, a turn that is known is read from the log", async () => {
+test("a cursor that was kept continues in another client, a turn that is known is read from the log", async () => {
   const gateway = await sharedGateway();
   const first = await connect(gateway);
   const session = await first.join(await createSession(first), { afterSeq: 0 });
@@ -158,7 +158,7 @@ test("a cursor that was kept goes on in another client, a turn that is known is 
   expect(types.at(-1)).toBe("turn_complete");
 });
 
-test("a session that was deleted while the client was away ends by the gateway's refusal", async () => {
+test("a session that was deleted while the client was away ends by the gateway's rejection", async () => {
   const gateway = await sharedGateway();
   let mayReturn = Promise.resolve();
   const client = testClient(gateway.url, { token: () => mayReturn.then(() => "any") });

@@ -75,7 +75,7 @@ test("what was said is exported as it is downloaded", async () => {
   expect((await rest.operations.ready()).status).toBe(200);
 });
 
-test("files are uploaded, sent with a turn, and downloaded in parts, and the turn is taken back", async () => {
+test("files are uploaded, sent with a turn, and downloaded in parts, and the turn is rewound", async () => {
   const { gateway, rest } = await given();
   const { body: file } = await rest.files.create({ body: [new File(["0123456789"], 'a "b".txt'), new Blob(["c"])] });
   expect(file.items).toMatchObject([

@@ -101,7 +101,7 @@ test("a client of the configuration that can get another token outlives the firs
   expect(states).toEqual(["connecting", "authenticating", "open"]);
 });
 
-test("a fresh token is got when the gateway comes back", async () => {
+test("a fresh token is got when the gateway has restarted", async () => {
   const { gateway, token } = await production();
   let fetched = 0;
   const client = testClient(gateway.url, {

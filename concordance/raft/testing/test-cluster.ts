@@ -23,7 +23,7 @@ export interface TestClusterOptions {
 export class TestCluster {
   readonly nodes = new Map<NodeId, RaftState>();
   /** Messages not delivered yet. */
-  mail: Message[] = [];
+  inFlight: Message[] = [];
   now = 1000;
   /** Outputs of each node, except for messages. */
   readonly outputs = new Map<NodeId, Output[]>();
@@ -54,7 +54,7 @@ export class TestCluster {
   input(id: NodeId, input: Input): Output[] {
     const outputs = step(this.node(id), input, { now: this.now, random: () => 0.5 });
     this.outputs.get(id)?.push(...outputs.filter(({ kind }) => kind !== "send"));
-    for (const output of outputs) if (output.kind === "send") this.mail.push(output.message);
+    for (const output of outputs) if (output.kind === "send") this.inFlight.push(output.message);
     const writes = outputs.filter((output): output is Persist => output.kind === "persist");
     if (this.persists) for (const write of writes) outputs.push(...this.input(id, { kind: "persisted", id: write.id }));
     return outputs;
@@ -62,7 +62,7 @@ export class TestCluster {
 
   /** Delivers messages, including the responses to them, until there are none left. Drops those for which `passes` is false. */
   deliver(passes: (message: Message) => boolean = () => true): void {
-    for (let message = this.mail.shift(); message !== undefined; message = this.mail.shift()) {
+    for (let message = this.inFlight.shift(); message !== undefined; message = this.inFlight.shift()) {
       if (passes(message) && this.nodes.has(message.to)) this.input(message.to, { kind: "message", message });
     }
   }

@@ -44,7 +44,7 @@ const bothDone = { results: [{ version: 1 }, { version: 1 }] };
 
 test.each<[claim: string, history: Operation[]]>([
   ["versions begin at 1 and rise", inTurn(missing, set("a", 1), set("b", 2), get("b", 2))],
-  ["versions go on after a delete", inTurn(set("a", 1), remove(2), missing, set("b", 3))],
+  ["versions continue after a delete", inTurn(set("a", 1), remove(2), missing, set("b", 3))],
   ["a delete of nothing raises no version", inTurn({ op: "delete", args: {}, result: { deleted: false } }, set("a", 1))],
   ["cas 0 creates what does not exist", inTurn(set("a", 1, 0))],
   ["cas 0 creates what was deleted", inTurn(set("a", 1), remove(2), set("b", 3, 0))],

@@ -80,8 +80,8 @@ function fitsList(
   { items, more = false }: { items: readonly Item[]; more?: boolean },
   values: Values,
 ): boolean {
-  const beginning = cellOf({ namespace, key: args.prefix ?? "" });
-  const all = [...cells].filter(([cell, { value }]) => value !== null && cell.startsWith(beginning));
+  const cellPrefix = cellOf({ namespace, key: args.prefix ?? "" });
+  const all = [...cells].filter(([cell, { value }]) => value !== null && cell.startsWith(cellPrefix));
   all.sort(([a], [b]) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
   if (more ? items.length >= all.length : items.length !== all.length) return false;
   return items.every(({ key, version, value }, index) => {

@@ -29,7 +29,7 @@ export const SCHEMA = `
   ) STRICT, WITHOUT ROWID;
 
   -- format; index, term and membership (JSON) of the log's last entry that is in here; revision, clock (ms) and compacted_to of the
-  -- store; count of records, and the sum of their checksums. Each with a CRC-32 of its own.
+  -- store; count of records, and the sum of their checksums. Each with its own CRC-32.
   CREATE TABLE meta (
     key TEXT PRIMARY KEY,
     value TEXT NOT NULL,

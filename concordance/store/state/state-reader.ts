@@ -11,7 +11,7 @@ import { damaged, StateError } from "./state-error.ts";
 import type { StateHead } from "./state-head.ts";
 
 /**
- * Limits of a page. A longer value has a page of its own. The buffers of usual pages are so small that the allocator reuses their
+ * Limits of a page. A longer value has its own page. The buffers of usual pages are so small that the allocator reuses their
  * memory, instead of getting it from the system each time.
  */
 const PAGE_RECORDS = 500;

@@ -63,7 +63,7 @@ async function cancelBy(
     jsonrpc: "2.0",
     id: "turn",
     method: "session/prompt",
-    params: { sessionId, prompt: promptOf("say begun\npermission Go on?\nsay done") },
+    params: { sessionId, prompt: promptOf("say begun\npermission Continue?\nsay done") },
   });
   const asked = await owner.until({ method: "session/request_permission" }, "ACP-ROLE-1");
   connection.send({ jsonrpc: "2.0", method: "session/cancel", params: { sessionId } });

@@ -105,7 +105,7 @@ export async function allChanges(
   }
 }
 
-/** Returns `count` writes to one namespace. Each writes a number to a key of its own. */
+/** Returns `count` writes to one namespace. Each writes a number to its own key. */
 export function numberedWrites(namespace: string, count: number, from = 0): CallOf[] {
   return Array.from({ length: count }, (_, index) => {
     const value = from + index;

@@ -6,19 +6,19 @@ import { SocketPeer } from "../../wire/socket.ts";
 /** Tolerance for delays on a busy machine. */
 const SLACK_MS = 8000;
 /** Number of heartbeats to wait for. */
-const BEATS = 2;
+const HEARTBEATS = 2;
 /** Timeout for a close that the other side does not confirm. */
 const CLOSING_MS = 35_000;
 
 async function watchBeats(connection: Connection, interval: number): Promise<void> {
   let last = performance.now();
-  for (let beat = 1; beat <= BEATS; beat += 1) {
+  for (let heartbeat = 1; heartbeat <= HEARTBEATS; heartbeat += 1) {
     const { ts } = await connection.until({ type: "heartbeat" }, "WS-BEAT-1", new Map(), interval + SLACK_MS);
     verifyMatch({ $is: "time" }, ts, "WS-BEAT-1");
     const gap = performance.now() - last;
     last = performance.now();
     // The first heartbeat may arrive at any time.
-    if (beat > 1) verify(gap > interval - SLACK_MS, "WS-BEAT-1", "Heartbeats arrive too often.", Math.round(gap));
+    if (heartbeat > 1) verify(gap > interval - SLACK_MS, "WS-BEAT-1", "Heartbeats arrive too often.", Math.round(gap));
   }
 }
 

@@ -23,7 +23,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
         const expected = { status: 401, headers: { "www-authenticate": { $matches: "^Bearer" } }, body: { code: "UNAUTHENTICATED" } };
         verifyMatch(expected, answer as unknown as Json, "REST-AUTH-1");
       }
-      // A signed link has a token of its own in its path.
+      // A signed link has its own token in its path.
       for (const operation of context.spec.gateway.operations.filter(({ authenticated, path }) => !authenticated && !path.includes("{"))) {
         const { status } = await callEndpoint(context, operation, place, null);
         verifyEqual(status, 200, "REST-AUTH-1", `${operation.path} requires a token.`);

@@ -22,7 +22,7 @@ for (let index = 0; index < count; index += 100) {
 }
 process.stdout.write(`${JSON.stringify({ open: count })}\n`);
 await new Promise((resolve) => setTimeout(resolve, LIMITS.heartbeatInterval * 2 + 3000));
-process.stdout.write(`${JSON.stringify({ latest, missing: heartbeats.filter((beats) => beats < 2).length })}\n`);
+process.stdout.write(`${JSON.stringify({ latest, missing: heartbeats.filter((count) => count < 2).length })}\n`);
 
 function open(index: number): Promise<void> {
   return new Promise((resolve) => {

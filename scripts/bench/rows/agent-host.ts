@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { processorTime } from "../cpu-time.ts";
+import { cpuTime } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
@@ -25,17 +25,17 @@ await inTemporaryFolder(async (folder) => {
   const start = (port = 0) => startGateway(dataDir, port, { AGENTS_FILE: agents });
   let gateway = await start();
 
-  /** Returns the processor time of gateway and host for a frame of the agent, in µs. */
+  /** Returns the CPU time of gateway and host for a frame of the agent, in µs. */
   const costOf = async (agentType: string) => {
     const client = await GatewayClient.connect(gateway.port);
     const sessionId = await client.createSession(agentType);
     await client.request({ type: "join_session", sessionId });
     await client.runTurn(sessionId, "flood 1000");
     const pids = [gateway.child.pid ?? 0, ...(await startedWith(dataDir))];
-    const before = await processorTime(pids);
+    const before = await cpuTime(pids);
     await client.runTurn(sessionId, `flood ${FRAMES}`);
     client.close();
-    return ((await processorTime(pids)) - before) / FRAMES;
+    return ((await cpuTime(pids)) - before) / FRAMES;
   };
   const costs: { hosted: number; inside: number }[] = [];
   for (let round = 0; round < ROUNDS; round++) costs.push({ inside: await costOf("inside"), hosted: await costOf("hosted") });
@@ -65,7 +65,7 @@ await inTemporaryFolder(async (folder) => {
     row: "agent host",
     figures: [
       {
-        name: "way through the host, processor time for a frame of the agent",
+        name: "way through the host, CPU time for a frame of the agent",
         value: percentile(
           costs.map(({ hosted, inside }) => hosted - inside),
           0.5,

@@ -5,11 +5,11 @@ import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
 import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
 import { appendTicks, runningSessions, withPostgres, withStorage } from "../cluster/with-cluster.ts";
-import { processorTime } from "../cpu-time.ts";
+import { cpuTime } from "../cpu-time.ts";
 import { type Figure, report } from "../result.ts";
 
 /*
- * Measures the processor time of the statements of a cluster, which `npm run simulate:cluster -- --scale` computes with.
+ * Measures the CPU time of the statements of a cluster, which `npm run simulate:cluster -- --scale` computes with.
  */
 
 const TIMES = 3000;
@@ -23,14 +23,14 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   const figure = (name: string, value: number) => ({ name, value, unit: "µs" });
   const database = new Database({ url: cluster.config.databaseUrl, name: "bench", connections: 1 });
   const { query } = database;
-  /** Returns the processor time of PostgreSQL's connections for each of some repetitions. */
+  /** Returns the CPU time of PostgreSQL's connections for each of some repetitions. */
   const costOf = async (times: number, run: () => Promise<unknown>) => {
     const pids = (await query<{ pid: number }>("SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend'")).map(
       ({ pid }) => pid,
     );
-    const before = await processorTime(pids);
+    const before = await cpuTime(pids);
     for (let time = 0; time < times; time++) await run();
-    return ((await processorTime(pids)) - before) / times;
+    return ((await cpuTime(pids)) - before) / times;
   };
 
   const logs = await runningSessions(cluster, 101);
@@ -47,10 +47,10 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   const rows = (await query<StoredChange>(READ_CHANGES, [cluster.id, first])).slice(1);
   const read = await costOf(TIMES, () => query(READ_CHANGES, [cluster.id, cluster.changes.position]));
   const readRow = ((await costOf(TIMES / 5, () => query(READ_CHANGES, [cluster.id, first]))) - read) / rows.length;
-  const used = await processorTime([process.pid]);
+  const used = await cpuTime([process.pid]);
   for (let time = 0; time < 50; time++)
     await cluster.storage.copies.apply((await query<StoredChange>(READ_CHANGES, [cluster.id, first])).flatMap(entriesOf));
-  const apply = ((await processorTime([process.pid])) - used) / (50 * rows.length);
+  const apply = ((await cpuTime([process.pid])) - used) / (50 * rows.length);
 
   const beat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0]));
   for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);
@@ -63,7 +63,7 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
     figure("PostgreSQL: a read of changes", read),
     figure("PostgreSQL: each row that it returns", readRow),
     figure("gateway: applying a row of changes", apply),
-    figure("PostgreSQL: a beat", beat),
+    figure("PostgreSQL: a heartbeat", beat),
     figure("PostgreSQL: each gateway that it returns", beatRow),
   ];
 }

@@ -64,7 +64,7 @@ async function takeovers(stage: Stage): Promise<Figure[]> {
     const victim = await start(stage);
     const sessionIds = await Promise.all(Array.from({ length: SESSIONS }, () => usedSession(victim.port)));
     const clients = await Promise.all(sessionIds.map((_, index) => GatewayClient.connect(others[index % others.length]?.port ?? 0)));
-    // At any moment between two beats.
+    // At any moment between two heartbeats.
     await sleep(Math.random() * 500);
     const began = performance.now();
     await victim.end();

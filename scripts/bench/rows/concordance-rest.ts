@@ -1,4 +1,4 @@
-import { processorTime } from "../cpu-time.ts";
+import { cpuTime } from "../cpu-time.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, report } from "../result.ts";
 import { restLoad } from "../stores/rest-load.ts";
@@ -27,9 +27,9 @@ process.exit(0);
 function measured(nodes: number, times: number, folder: string): Promise<Figure[]> {
   return sideBySide(nodes, async (competitors) => {
     const rateOf = async ({ store, addresses: [address = ""], pids }: Competitor, operation: "put" | "get", seconds: number) => {
-      const before = await processorTime(pids);
+      const before = await cpuTime(pids);
       const perSecond = await restLoad({ store, address, connections: CONNECTIONS, folder }, operation, seconds);
-      return { perSecond, cost: ((await processorTime(pids)) - before) / (perSecond * seconds) };
+      return { perSecond, cost: ((await cpuTime(pids)) - before) / (perSecond * seconds) };
     };
     for (const competitor of competitors) await rateOf(competitor, "put", WARM_SECONDS);
     const samples = await inTurn(competitors, ROUNDS, async (competitor) => {
@@ -41,9 +41,9 @@ function measured(nodes: number, times: number, folder: string): Promise<Figure[
     const line = (name: string, of: string, unit: string) => ({ name: `${name}, ${size}`, of, unit });
     return [
       compared(samples, { ...line(`puts, ${CONNECTIONS} connections`, "put", "/s"), target: { at: "least", times } }),
-      compared(samples, line("processor time of all nodes per put", "cost of a put", "µs")),
+      compared(samples, line("CPU time of all nodes per put", "cost of a put", "µs")),
       compared(samples, line(`linearizable gets, ${CONNECTIONS} connections`, "get", "/s")),
-      compared(samples, line("processor time of all nodes per get", "cost of a get", "µs")),
+      compared(samples, line("CPU time of all nodes per get", "cost of a get", "µs")),
     ];
   });
 }

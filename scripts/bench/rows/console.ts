@@ -4,7 +4,7 @@ import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 
 /*
- * Measures the web console in Chromium: its size, how soon its pages can be used, and the processor time of frames while an agent writes.
+ * Measures the web console in Chromium: its size, how soon its pages can be used, and the CPU time of frames while an agent writes.
  */
 
 const ROUNDS = 5;
@@ -59,7 +59,7 @@ await inTemporaryFolder(async (folder) => {
   await page.load(`${scenes.url}/s/${sessionId}`, ".composer");
   const frames = await page.frames(() => scenes.run(sessionId, { tokens: TOKENS_PER_SECOND * SECONDS, perSecond: TOKENS_PER_SECOND }));
   figures.push(
-    { name: "a frame at 1,000 tokens/s, p50", value: percentile(frames, 0.5), unit: "ms", note: `processor time; ${frames.length} frames` },
+    { name: "a frame at 1,000 tokens/s, p50", value: percentile(frames, 0.5), unit: "ms", note: `CPU time; ${frames.length} frames` },
     { name: "the longest frame", value: percentile(frames, 1), unit: "ms", target: { at: "most", value: 50 } },
   );
   await browser.close();

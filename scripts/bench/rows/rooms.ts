@@ -167,7 +167,7 @@ async function deliveries(load: Program, marks: number, count: number, send: () 
   return percentile(rates, 0.5);
 }
 
-/** Measures the time from one `socket.io-client` to another, in a room of their own. */
+/** Measures the time from one `socket.io-client` to another, in their own room. */
 async function latencies(port: number): Promise<number[]> {
   const [receiver, sender] = [await joined(port), await joined(port)];
   const samples: number[] = [];

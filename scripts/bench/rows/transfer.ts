@@ -13,7 +13,7 @@ import {
 } from "../../../server/features/import-export/archive/archive-format.ts";
 import { linePieces } from "../../../server/features/import-export/archive/file-pieces.ts";
 import { ZipWriter } from "../../../server/features/import-export/archive/zip-writer.ts";
-import { processorTime } from "../cpu-time.ts";
+import { cpuTime } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { type GatewayProcess, startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
@@ -33,7 +33,7 @@ const FILE_UNITS = 16_000;
 /** Pause between two echo turns, and between two requests for the progress, in ms. */
 const [TURN_PAUSE_MS, POLL_MS] = [20, 50];
 const IDLE_MS = 2000;
-/** Processor time in a second below which the gateway is idle, in µs. */
+/** CPU time in a second below which the gateway is idle, in µs. */
 const IDLE_US = 30_000;
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
@@ -65,7 +65,7 @@ report({ row: "transfer", figures });
 process.exit(0);
 
 async function measure(gateway: GatewayProcess, sessionId: string, direction: "import" | "export", body: object): Promise<Figure[]> {
-  const used = () => processorTime([gateway.child.pid ?? 0]);
+  const used = () => cpuTime([gateway.child.pid ?? 0]);
   // The search index follows an import in the background.
   let before = await used();
   for (let earlier = -IDLE_US; before - earlier >= IDLE_US; before = await setTimeout(1000).then(used)) earlier = before;
@@ -82,7 +82,7 @@ async function measure(gateway: GatewayProcess, sessionId: string, direction: "i
   const value = megabytes / ((Date.parse(endedAt) - Date.parse(createdAt)) / 1000);
   return [
     { name: direction, value, unit: "MB/s", target: { at: "least", value: 50 }, note },
-    { name: `${direction}, by processor time`, value: megabytes / (((await used()) - before) / 1e6), unit: "MB/s", note: "of all threads" },
+    { name: `${direction}, by CPU time`, value: megabytes / (((await used()) - before) / 1e6), unit: "MB/s", note: "of all threads" },
     ...turnFigures(`echo turn during the ${direction}`, times),
   ];
 }

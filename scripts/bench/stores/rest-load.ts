@@ -21,7 +21,7 @@ const SCRIPT = fileURLToPath(new URL("../programs/requests.lua", import.meta.url
 
 /**
  * Sends requests over persistent connections, each as soon as the last one was answered. By `wrk`, because a client in JavaScript would take
- * much of the processor time that the stores need.
+ * much of the CPU time that the stores need.
  *
  * @returns requests per second
  * @throws Error if a request fails, or `wrk` is not installed

@@ -23,7 +23,7 @@ import { type Gateway, Replacement } from "./replacement.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../../server/test/fixtures/serve-with-parent.js", import.meta.url));
 const GATEWAYS = 3;
-/** Beginning of the names of data folders. */
+/** Prefix of the names of data folders. */
 const DATA_PREFIX = "g-";
 /** Time for which a drained gateway still accepts the connections that the balancer has begun, in ms. */
 const DRAIN_DELAY_MS = 1000;

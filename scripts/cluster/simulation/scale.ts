@@ -3,9 +3,9 @@ import { Timeline } from "../../../concordance/simulation/timeline.ts";
 import { ModelDatabase } from "./model-database.ts";
 import { SimulatedGateway, type World } from "./simulated-gateway.ts";
 
-/** Processor time in ms, as `npm run bench -- cluster-costs` measures it. */
+/** CPU time in ms, as `npm run bench -- cluster-costs` measures it. */
 const COSTS = {
-  /** In PostgreSQL: a beat, and each gateway that it returns. */
+  /** In PostgreSQL: a heartbeat, and each gateway that it returns. */
   beat: 0.31,
   beatRow: 0.0011,
   /** In PostgreSQL: a commit of events, and each session in it. */
@@ -36,9 +36,9 @@ const WAIT_MS = 1;
 
 export interface ScaleResult {
   readonly gateways: number;
-  /** Shares of the processors of PostgreSQL. */
+  /** Shares of the CPUs of PostgreSQL. */
   readonly database: Readonly<Record<"beats" | "events" | "changes", number>>;
-  /** Share of one processor that each gateway needs to apply the changes of all. */
+  /** Share of one CPU that each gateway needs to apply the changes of all. */
   readonly applying: number;
   /** Median duration of a commit of events, in ms. */
   readonly commitMs: number;
@@ -46,7 +46,7 @@ export interface ScaleResult {
   readonly disturbed: number;
 }
 
-/** Runs gateways without faults against a database whose statements queue for its processors. */
+/** Runs gateways without faults against a database whose statements queue for its CPUs. */
 export function simulateScale(count: number): ScaleResult {
   return new Scale().run(count);
 }
@@ -57,7 +57,7 @@ class Scale implements World {
   readonly takeoverMs = TAKEOVER_MS;
   readonly flaw = null;
   readonly #random = new Random(1);
-  /** Time at which each processor is free again. */
+  /** Time at which each CPU is free again. */
   readonly #cores = Array.from({ length: DATABASE_CORES }, () => 0);
   readonly #spent = { beats: 0, events: 0, changes: 0 };
   readonly #commits: number[] = [];

@@ -37,7 +37,7 @@ interface Owned {
 const ANSWER_MS = 1500;
 const RETRY_MS = 100;
 
-/** A gateway that beats, claims sessions, runs an agent in each, and appends. Its decisions about time are those of the product. */
+/** A gateway that sends heartbeats, claims sessions, runs an agent in each, and appends. Its decisions about time are those of the product. */
 export class SimulatedGateway {
   readonly id: string;
   readonly owned = new Map<string, Owned>();
@@ -125,7 +125,7 @@ export class SimulatedGateway {
     });
   }
 
-  /** Releases a session if it rests. */
+  /** Releases a session if it is idle. */
   release(sessionId: string): void {
     this.#act(() => {
       const owned = this.owned.get(sessionId);

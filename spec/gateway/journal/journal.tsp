@@ -15,7 +15,7 @@ scalar EntrySequence extends safeint;
 @pattern("^[0-9]{1,16}(:[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})?$")
 scalar JournalPosition extends string;
 
-/** Beginning of types of entries, for example `turn.failed`, or `session.` for everything that happens to sessions. */
+/** Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions. */
 @pattern("^[a-z][a-z0-9_.]{0,99}$")
 scalar EntryTypePrefix extends string;
 
@@ -59,7 +59,7 @@ model JournalPage is Page<JournalEntry>;
 
 /** Filters of the journal and the audit. */
 model JournalFilter {
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   @query
   @maxLength(1000)
   type?: string;

@@ -114,7 +114,7 @@ model SessionEntries {
     kind?: ToolKind;
   };
 
-  /** A permission was granted or refused. */
+  /** A permission was granted or rejected. */
   `permission.answered`: {
     ...RequestData;
     approved: boolean;

@@ -22,7 +22,7 @@ model SignInEntries {
     secondFactor: boolean;
   };
 
-  /** The member's password was changed, or replaced by a link in a mail. */
+  /** The member's password was changed, or replaced by a link in an email. */
   `member.password_changed`: {};
 
   /** A passkey was added to the member's account. */

@@ -49,7 +49,7 @@ extern dec stepUp(target: Operation);
 /** Marks an operation that only the operators of the server can call, whatever their permissions. */
 extern dec forOperators(target: Operation);
 
-/** Marks an operation that takes much longer than others, and has a rate limit of its own. */
+/** Marks an operation that takes much longer than others, and has its own rate limit. */
 extern dec expensive(target: Operation);
 
 /**

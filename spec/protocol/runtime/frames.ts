@@ -36,7 +36,7 @@ export function readFrame(text: string, types: readonly FrameType[]): Frame {
   const candidates = fitting.length > 0 ? fitting : possible;
   let errors: FrameError[] | undefined;
   for (const frameType of candidates) {
-    // Validation fills in defaults, so each candidate gets a value of its own.
+    // Validation fills in defaults, so each candidate gets its own value.
     const candidate = candidates.length > 1 ? (JSON.parse(text) as object) : value;
     if (frameType.validate(candidate)) return { frameType, value: candidate, errors: null };
     errors ??= explain(frameType.validate.errors);

@@ -237,7 +237,7 @@ export class SchemaWriter {
     return schema;
   }
 
-  /** Returns the schema of the fields without a name of their own. */
+  /** Returns the schema of the fields without their own name. */
   #others(type: Type): JsonSchema | boolean {
     if (isNeverType(type)) return false;
     const schema = this.schemaOf(type);

@@ -209,7 +209,7 @@ export const $lib = createTypeSpecLibrary({
     raises: { description: "errors of a method, an operation, or all of a namespace" },
     retryable: { description: "error codes after which a retry may help" },
     closeCodes: { description: "close code enums" },
-    reconnect: { description: "when to come back after a close code" },
+    reconnect: { description: "when to reconnect after a close code" },
     limits: { description: "limit enums" },
     unit: { description: "unit of a limit" },
     states: { description: "state enums" },

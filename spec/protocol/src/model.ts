@@ -194,7 +194,7 @@ export interface OperationModel {
   stepUp?: true;
   /** True if only the operators of the server can call it. */
   forOperators?: true;
-  /** True if it has a rate limit of its own, because it takes much longer than others. */
+  /** True if it has its own rate limit, because it takes much longer than others. */
   expensive?: true;
   /** Access level that the caller's key requires; null if the protocol uses permissions. */
   access: string | null;

@@ -7,7 +7,7 @@ import { claim, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
 import { propertyOf, type Tag, tagOf, tagProperty } from "./tags.ts";
 import { RECEIVED, SENT, VisibleProperties } from "./visibility.ts";
 
-/** Checks that a message has a name of its own. */
+/** Checks that a message has its own name. */
 export function checkMessageType(program: Program, message: Model, types: NamesByProtocol, exists: Existence): void {
   const tag = checkTag(program, message, exists);
   const other = tag && claim(program, types, tag.value, message);

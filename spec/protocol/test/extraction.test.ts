@@ -231,7 +231,7 @@ const MISPLACED: [string, string][] = [
   ["@needs", 'enum Bells { @needs("ring") high }'],
 ];
 
-test.each(MISPLACED)("%s is refused where it means nothing", async (_, code) => {
+test.each(MISPLACED)("%s is rejected where it means nothing", async (_, code) => {
   await expect(documentOf(chat(code))).rejects.toThrow();
 });
 

@@ -51,7 +51,7 @@ else for (const name of names.filter((one) => !one.startsWith("--"))) {
 }
 `;
 
-/** A terminal of somebody who follows the readme, with a home folder of its own. */
+/** A terminal of somebody who follows the readme, with its own home folder. */
 export class Terminal implements AsyncDisposable {
   readonly #home: string;
   readonly #ports = new Map<string, string>();

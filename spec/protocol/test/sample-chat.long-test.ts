@@ -105,7 +105,7 @@ test.each<[string, object, { path: string; message: string }]>([
   ["a word that is none of some", { tone: "shrill" }, { path: "/tone", message: "must be one of plain, loud" }],
   ["what breaks a pattern, in the spec's words", { room: "blue 1" }, { path: "/room", message: "must be letters" }],
   ["a number for a text", { room: 7 }, { path: "/room", message: "must be string" }],
-])("a message that is wrong is refused with its code, and where: %s", async (_, change, detail) => {
+])("a message that is wrong is rejected with its code, and where: %s", async (_, change, detail) => {
   const host = await guest("host");
   expect(await host.ask({ type: "talk.say", ref: "8", room: "blue", line: "x", ...change })).toEqual({
     type: "refused",
@@ -143,7 +143,7 @@ test.each([
   expect(await client.ask({ ...message, ref: "9" })).toEqual({ type: "refused", ref: "9", code });
 });
 
-test("a frame that is no JSON is refused", async () => {
+test("a frame that is no JSON is rejected", async () => {
   const client = await running().connect("/talk");
   expect(await client.ask("{")).toEqual({ type: "refused", code: "NOT_JSON" });
 });

@@ -28,7 +28,7 @@ function protocol(id: string, name: string, role: number): string {
   }`;
 }
 
-/** Compiles a program. Returns the files, and the names of types that the compiler refuses. */
+/** Compiles a program. Returns the files, and the names of types that the compiler rejects. */
 async function compiled(protocols: readonly string[]): Promise<{ outputs: Record<string, string>; refused: string[] }> {
   const program = [...LIBRARIES.map((name) => `import "${name}";`), "using Protocol;", ...protocols].join("\n");
   const [{ outputs }, diagnostics] = await tester.emit($lib.name, { outputs: ["typescript"] }).compileAndDiagnose(program);
@@ -48,7 +48,7 @@ const sample = await compiled(ROLES.map((_, role) => protocol(`sample${role}`, "
 const OWN = new Set(["Ask", "Do", "Done", "Told"]);
 const NAMES = [...namesIn(sample.outputs)].filter((name) => !OWN.has(name));
 
-test("a type may have any name that the generated code declares or uses, or is refused", async () => {
+test("a type may have any name that the generated code declares or uses, or is rejected", async () => {
   const protocols = NAMES.flatMap((name, index) => ROLES.map((_, role) => protocol(`p${index}_${role}`, name, role)));
   const { outputs, refused } = await compiled(protocols);
   await using folder = await GeneratedFolder.of(outputs);

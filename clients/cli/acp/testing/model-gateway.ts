@@ -61,7 +61,7 @@ export class ModelGateway {
   }
 
   #notified({ method, params }: Call): void {
-    if (method === "$/cancel_request") for (const session of this.sessions) session.takeBack(params["requestId"]);
+    if (method === "$/cancel_request") for (const session of this.sessions) session.withdraw(params["requestId"]);
     else if (method === "session/cancel") this.#sessionOf(params).stop();
   }
 

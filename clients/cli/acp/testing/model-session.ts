@@ -117,7 +117,7 @@ export class ModelSession {
   }
 
   /** Handles a cancelled call, which may be a prompt of this session. */
-  takeBack(id: unknown): void {
+  withdraw(id: unknown): void {
     const prompt = this.#waiting.find((waiting) => waiting.id === id);
     if (prompt !== undefined && prompt.turnId === this.#running?.turnId) this.#end("cancelled");
   }

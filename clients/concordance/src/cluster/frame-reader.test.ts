@@ -71,7 +71,7 @@ test("without a name the number counts; a number that nobody knows may mean the 
   expect(toConcordanceError({}).code satisfies ErrorCode).toBe("INTERNAL");
 });
 
-test("the refusal of an upgrade is read from its body; a page of something else is none", () => {
+test("the rejection of an upgrade is read from its body; a page of something else is none", () => {
   expect(parseErrorBody('{"error":{"code":"UNAUTHORIZED","message":"no key"}}')).toMatchObject({ code: "UNAUTHORIZED", message: "no key" });
   for (const body of ["", "<html>", "null", "{}", '{"error":"x"}', '{"error":{"code":"TEAPOT"}}']) expect(parseErrorBody(body)).toBeNull();
 });

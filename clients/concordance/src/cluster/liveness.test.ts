@@ -2,24 +2,24 @@ import { expect, test } from "vitest";
 import { LivenessMonitor } from "./liveness.ts";
 
 /** Returns the results other than `nothing` of a number of ticks of 250 ms, each with the number of its tick. */
-function beats(monitor: LivenessMonitor, count: number, isBusy: boolean): (readonly [number, string])[] {
+function heartbeats(monitor: LivenessMonitor, count: number, isBusy: boolean): (readonly [number, string])[] {
   const said: (readonly [number, string])[] = [];
-  for (let beat = 1; beat <= count; beat += 1) {
+  for (let heartbeat = 1; heartbeat <= count; heartbeat += 1) {
     const word = monitor.tick(250, isBusy);
-    if (word !== "nothing") said.push([beat, word]);
+    if (word !== "nothing") said.push([heartbeat, word]);
   }
   return said;
 }
 
 test("while calls wait, a silent node is pinged after a second and given up two seconds later", () => {
-  expect(beats(new LivenessMonitor(), 12, true)).toEqual([
+  expect(heartbeats(new LivenessMonitor(), 12, true)).toEqual([
     [4, "ping"],
     [12, "dead"],
   ]);
 });
 
 test("while none wait, it is pinged after five seconds only", () => {
-  expect(beats(new LivenessMonitor(), 28, false)).toEqual([
+  expect(heartbeats(new LivenessMonitor(), 28, false)).toEqual([
     [20, "ping"],
     [28, "dead"],
   ]);
@@ -27,11 +27,11 @@ test("while none wait, it is pinged after five seconds only", () => {
 
 test("an answer ends the doubt", () => {
   const monitor = new LivenessMonitor();
-  beats(monitor, 6, true);
+  heartbeats(monitor, 6, true);
   expect(monitor.isUnresponsive).toBe(true);
   monitor.onReceived();
   expect(monitor.isUnresponsive).toBe(false);
-  expect(beats(monitor, 5, true)).toEqual([[5, "ping"]]);
+  expect(heartbeats(monitor, 5, true)).toEqual([[5, "ping"]]);
 });
 
 test("a process that was held up for a minute does not take others for dead", () => {

@@ -25,7 +25,7 @@ export class Node {
   /** The last connection error. */
   problem: string | null = null;
   #failures = 0;
-  #restsUntil = 0;
+  #cooldownUntil = 0;
   #avoidedUntil = 0;
 
   constructor(address: string, isConfigured: boolean) {
@@ -40,7 +40,7 @@ export class Node {
 
   /** Whether a connection may be started: none exists, and the delay after the last failure has passed. */
   get mayConnect(): boolean {
-    return this.connection === null && performance.now() >= this.#restsUntil;
+    return this.connection === null && performance.now() >= this.#cooldownUntil;
   }
 
   get isAvoided(): boolean {
@@ -68,7 +68,7 @@ export class Node {
     this.connection = null;
     this.unreachableSince ??= now;
     this.problem = problem;
-    this.#restsUntil = now + retryDelay(this.#failures, Math.random());
+    this.#cooldownUntil = now + retryDelay(this.#failures, Math.random());
     this.#failures += 1;
     return hasChanged;
   }

@@ -1,5 +1,5 @@
 import type { Change, ClusterStatus, Operation } from "../generated/types.ts";
-import { Refusal, type Script, type ScriptedCall, type ScriptedConnection, ScriptedNode, statusOf } from "./scripted-node.ts";
+import { Rejection, type Script, type ScriptedCall, type ScriptedConnection, ScriptedNode, statusOf } from "./scripted-node.ts";
 
 /** Scripted nodes with a common leader and store. */
 export class ScriptedCluster {
@@ -43,9 +43,9 @@ export class ScriptedCluster {
   scriptOf(node: ScriptedNode): Script {
     return (call) => {
       const isWrite = "forward" in call.params;
-      if (isWrite && this.leader === null) return new Refusal("NO_LEADER");
+      if (isWrite && this.leader === null) return new Rejection("NO_LEADER");
       if (isWrite && this.leader !== node.id && call.params.forward !== true) {
-        return new Refusal("NOT_LEADER", { leader: this.node(this.leader ?? "").address });
+        return new Rejection("NOT_LEADER", { leader: this.node(this.leader ?? "").address });
       }
       return this.store.answer(call);
     };
@@ -61,17 +61,17 @@ export class ScriptedStore {
   /** Callbacks by connection and namespace. */
   readonly #subscribers = new Map<ScriptedConnection, Map<string, (change: Change) => void>>();
 
-  answer({ method, params, connection }: ScriptedCall): object | Refusal {
+  answer({ method, params, connection }: ScriptedCall): object | Rejection {
     switch (method) {
       case "kv/get":
-        return this.#entry(params.key) ?? new Refusal("NOT_FOUND");
+        return this.#entry(params.key) ?? new Rejection("NOT_FOUND");
       case "kv/set":
         return this.#set(params);
       case "kv/batch":
         return this.write(params.operations);
       case "watch/subscribe": {
         const since = params.sinceRevision ?? this.revision;
-        if (since < this.compactedTo || since > this.revision) return new Refusal("COMPACTED", { compactedTo: this.compactedTo });
+        if (since < this.compactedTo || since > this.revision) return new Rejection("COMPACTED", { compactedTo: this.compactedTo });
         const { namespace } = params;
         setImmediate(() => this.#subscribe(connection, namespace, since));
         return { revision: this.revision };
@@ -108,7 +108,7 @@ export class ScriptedStore {
 
   #set({ key, value, cas }: { key: string; value: unknown; cas?: number }): object {
     const current = this.#versions.get(key) ?? 0;
-    if (cas !== undefined && cas !== current) return new Refusal("CAS_CONFLICT", { currentVersion: current });
+    if (cas !== undefined && cas !== current) return new Rejection("CAS_CONFLICT", { currentVersion: current });
     this.write([{ key, value }]);
     return this.#entry(key) ?? {};
   }

@@ -18,9 +18,9 @@ export interface ScriptedCall {
 export const SILENCE = Symbol("silence");
 
 /** Returns a node's answer: a result, an error, or none. */
-export type Script = (call: ScriptedCall) => object | Refusal | typeof SILENCE | Promise<object | Refusal | typeof SILENCE>;
+export type Script = (call: ScriptedCall) => object | Rejection | typeof SILENCE | Promise<object | Rejection | typeof SILENCE>;
 
-export class Refusal {
+export class Rejection {
   readonly data: ErrorData;
 
   constructor(code: ErrorData["code"], data: Omit<ErrorData, "code"> = {}) {
@@ -65,7 +65,7 @@ export class ScriptedNode {
   readonly id: string;
   script: Script;
   /** Answers `cluster/status`. */
-  status: (call: ScriptedCall) => object | Refusal | typeof SILENCE;
+  status: (call: ScriptedCall) => object | Rejection | typeof SILENCE;
   /** Received calls, except `cluster/status`. */
   readonly calls: ScriptedCall[] = [];
   readonly connections = new Set<ScriptedConnection>();
@@ -143,7 +143,7 @@ export class ScriptedNode {
     // Send synchronous answers before any other message.
     const answered = answer instanceof Promise ? await answer : answer;
     if (answered === SILENCE) return;
-    const said = answered instanceof Refusal ? { error: errorOf(answered) } : { result: answered };
+    const said = answered instanceof Rejection ? { error: errorOf(answered) } : { result: answered };
     connection.send(JSON.stringify({ jsonrpc: "2.0", id, ...said }));
   }
 }
@@ -177,6 +177,6 @@ export function statusOf({ id, members, leader, term = 1, cluster = "a-cluster" 
   };
 }
 
-function errorOf({ data }: Refusal): object {
-  return { code: ERROR_CODES[data.code].rpcCode, message: `refused with ${data.code}`, data };
+function errorOf({ data }: Rejection): object {
+  return { code: ERROR_CODES[data.code].rpcCode, message: `rejected with ${data.code}`, data };
 }

@@ -27,7 +27,7 @@ export class Subscription implements Routed, Listener {
   readonly deadline = Number.POSITIVE_INFINITY;
   notBefore = 0;
   readonly namespace: string;
-  readonly #beginning = Promise.withResolvers<void>();
+  readonly #started = Promise.withResolvers<void>();
   readonly #ending = Promise.withResolvers<void>();
   readonly #connections: WatchConnections;
   readonly #buffer: ChangeBuffer;
@@ -61,7 +61,7 @@ export class Subscription implements Routed, Listener {
 
   /** See `Watch.opened`. */
   get opened(): Promise<void> {
-    return this.#beginning.promise;
+    return this.#started.promise;
   }
 
   /** Resolves when the watch was closed. Rejects with the error that ended it. */
@@ -133,7 +133,7 @@ export class Subscription implements Routed, Listener {
     this.#isOver = true;
     this.#leave();
     this.#connections.remove(this);
-    this.#beginning.reject(error);
+    this.#started.reject(error);
     this.#ending.reject(error);
     this.#buffer.end(error);
   }
@@ -143,7 +143,7 @@ export class Subscription implements Routed, Listener {
       this.#isOver = true;
       this.#leave();
       this.#connections.remove(this);
-      this.#beginning.reject(new ConnectionError("The watch was closed."));
+      this.#started.reject(new ConnectionError("The watch was closed."));
       this.#ending.resolve();
     }
     this.#buffer.drop();
@@ -157,7 +157,7 @@ export class Subscription implements Routed, Listener {
     const isFirst = this.#cursor.since === null;
     this.#cursor.begun(revision);
     if (isFirst) this.#buffer.mark(revision);
-    this.#beginning.resolve();
+    this.#started.resolve();
   }
 
   #refused(error: ConcordanceError, connection: Connection): void {

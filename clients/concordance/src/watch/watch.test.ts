@@ -4,7 +4,7 @@ import { CompactedError } from "../cluster/errors.ts";
 import type { Change } from "../generated/types.ts";
 import { PATIENTLY, testClient } from "../testing/client.ts";
 import { ScriptedCluster } from "../testing/scripted-cluster.ts";
-import { Refusal, ScriptedNode, SILENCE } from "../testing/scripted-node.ts";
+import { Rejection, ScriptedNode, SILENCE } from "../testing/scripted-node.ts";
 import type { Watch } from "./watch.ts";
 
 /** Reads the next changes. Returns the revision and key of each. */
@@ -50,7 +50,7 @@ test("changes since a revision come first", async () => {
   expect(await take(watch, 2)).toEqual(["2 b", "3 c"]);
 });
 
-test("a watch goes on at another node when its own is killed", async () => {
+test("a watch continues at another node when its own is killed", async () => {
   const cluster = await ScriptedCluster.start(2);
   cluster.elect("n2");
   const client = testClient(cluster.addresses);
@@ -130,7 +130,7 @@ test("a node that takes no more subscriptions on a connection gets them on anoth
   node.script = ({ method, connection }) => {
     if (method !== "watch/subscribe") return {};
     const isFull = node.callsOf("watch/subscribe").filter((call) => call.connection === connection).length > 2;
-    return isFull ? new Refusal("TOO_MANY_SUBSCRIPTIONS") : { revision: 1 };
+    return isFull ? new Rejection("TOO_MANY_SUBSCRIPTIONS") : { revision: 1 };
   };
   const client = testClient([node.address]);
   await Promise.all(["a", "b", "c", "d", "e"].map((namespace) => client.watch(namespace).opened));
@@ -164,7 +164,7 @@ test("a node that has not come as far as the cursor is not believed: another one
   const [behind, ahead] = cluster.nodes as [ScriptedNode, ScriptedNode];
   cluster.store.write([{ key: "a", value: 1 }]);
   const works = cluster.scriptOf(behind);
-  behind.script = (call) => (call.method === "watch/subscribe" ? new Refusal("COMPACTED", { compactedTo: 0 }) : works(call));
+  behind.script = (call) => (call.method === "watch/subscribe" ? new Rejection("COMPACTED", { compactedTo: 0 }) : works(call));
   const client = testClient(cluster.addresses);
   await client.watch("a", { since: 1 }).opened;
   expect(ahead.callsOf("watch/subscribe")).toHaveLength(1);
@@ -176,14 +176,14 @@ test("a node that has not come as far as the cursor is not believed: another one
   await alone.watch("a", { since: 1 }).opened;
 });
 
-test("a cursor belongs to its cluster: another one at the same address refuses it, and the watch ends at once", async () => {
+test("a cursor belongs to its cluster: another one at the same address rejects it, and the watch ends at once", async () => {
   const node = await ScriptedNode.start({ script: () => ({ revision: 7, clusterId: "one" }) });
   const client = testClient([node.address]);
   const watch = client.watch("a");
   await watch.opened;
   expect([watch.revision, watch.clusterId]).toEqual([7, "one"]);
   node.script = ({ params }) =>
-    params.clusterId === "other" ? { revision: 9 } : new Refusal("COMPACTED", { compactedTo: 0, clusterId: "other" });
+    params.clusterId === "other" ? { revision: 9 } : new Rejection("COMPACTED", { compactedTo: 0, clusterId: "other" });
   node.drop();
   await expect(watch.ended).rejects.toBeInstanceOf(CompactedError);
   expect(node.callsOf("watch/subscribe")[1]?.params).toEqual({ namespace: "a", sinceRevision: 7, clusterId: "one" });
@@ -198,7 +198,7 @@ test("a cursor that no node ever comes to is given up after a while", async () =
 });
 
 test("a namespace that is none is told, and not asked for again", async () => {
-  const node = await ScriptedNode.start({ script: () => new Refusal("INVALID_REQUEST", { details: [] }) });
+  const node = await ScriptedNode.start({ script: () => new Rejection("INVALID_REQUEST", { details: [] }) });
   await expect(testClient([node.address]).watch("//").next()).rejects.toMatchObject({ code: "INVALID_REQUEST" });
   expect(node.calls).toHaveLength(1);
 });

@@ -15,7 +15,7 @@ import { RoleField } from "./role-select.tsx";
 /** Validity that is chosen at first, in hours. */
 const WEEK = 168;
 
-/** Invites somebody by a link, which the gateway mails, or the person hands on. */
+/** Invites somebody by a link, which the gateway emails, or the person hands on. */
 export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.Element {
   const [invitation, setInvitation] = useState<InvitationWithToken | null>(null);
   const invite = async ({ email = "", role = "", hours = "" }: Readonly<Record<string, string>>) => {
@@ -32,7 +32,7 @@ export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.E
     const { link, email, expiresAt, mailed } = invitation;
     return (
       <Dialog title={text.invitationLink} onClose={onClose} isForm>
-        <p>{(mailed ? text.linkMailed : text.sendLink)(email, clockTime(Date.parse(expiresAt)))}</p>
+        <p>{(mailed ? text.linkEmailed : text.sendLink)(email, clockTime(Date.parse(expiresAt)))}</p>
         <OneTimeText label={text.invitationLink} content={link} copy={text.copyLink} />
         <div class="dialog-actions">
           <button type="button" class="button" onClick={() => setInvitation(null)}>

@@ -45,7 +45,7 @@ export function MemberRow({ member, members, invitations, person, roles, assigna
     setRejection(null);
     // The list shows the new role when the gateway has accepted it.
     currentTarget.value = role;
-    // Without their role, people cannot take this back themselves.
+    // Without their role, people cannot undo this themselves.
     if (isSelf) setWanted(value);
     else setRole(value).catch((error: Error) => setRejection({ row: userId, reason: reasonOf(error) }));
   };

@@ -30,7 +30,7 @@ test("only owners change owners, and nobody the last one", () => {
   expect(state(admin, [owner, admin], ADMIN)).toBe("yes");
 });
 
-test("with a role of the tenant's own on either side, people change only members who may do no more than they", () => {
+test("with a custom role on either side, people change only members who may do no more than they", () => {
   const state = (one: Member, person: object) => changeableMember(one, [one], person as Person, ROLES);
   expect(state(member("billing_admin"), ADMIN)).toBe("yes");
   expect(state(member("billing_admin"), CUSTOM)).toBe("never");

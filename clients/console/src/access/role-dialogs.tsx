@@ -17,7 +17,7 @@ interface RoleDialogProps {
   readonly onClose: () => void;
 }
 
-/** Creates a role of the tenant's own, or changes one. */
+/** Creates a custom role, or changes one. */
 export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProps): JSX.Element {
   const submit = async ({ name = "", description = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const body = { description: description.trim(), permissions: chosenPermissions(data) };

@@ -9,7 +9,7 @@ import { NewPassword } from "./join-page.tsx";
 import { addPasskey } from "./passkeys.ts";
 import { go, type TenantOfPerson, tenants } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
-import type { Company } from "./single-sign-on.tsx";
+import type { SsoProvider } from "./single-sign-on.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
 interface Account {
@@ -17,9 +17,9 @@ interface Account {
   readonly sessions: readonly Session[];
   readonly passkeys: readonly { readonly id: string; readonly name?: string; readonly createdAt: string }[];
   readonly tenants: readonly TenantOfPerson[];
-  readonly companies: readonly Company[];
-  /** Whether the person has signed in at their company. Such a session cannot change passkeys, codes or the password. */
-  readonly isAtCompany: boolean;
+  readonly ssoProviders: readonly SsoProvider[];
+  /** Whether the person has signed in with single sign-on. Such a session cannot change passkeys, codes or the password. */
+  readonly isSso: boolean;
 }
 
 interface Session {
@@ -58,7 +58,7 @@ export function AccountPage(): JSX.Element {
       go("sign-in");
     });
   if (account === null) return <Problem message={problem} />;
-  const { user, sessions, passkeys, isAtCompany } = account;
+  const { user, sessions, passkeys, isSso } = account;
   return (
     <div class="settings">
       <header>
@@ -77,7 +77,7 @@ export function AccountPage(): JSX.Element {
         </p>
       </header>
       {account.tenants.length > 1 && <Tenants tenants={account.tenants} />}
-      {!isAtCompany && (
+      {!isSso && (
         <section>
           <h2>{text.passkeys}</h2>
           <p class="soft">{text.passkeysHint}</p>
@@ -97,12 +97,12 @@ export function AccountPage(): JSX.Element {
           </div>
         </section>
       )}
-      {account.companies.length > 0 && (
+      {account.ssoProviders.length > 0 && (
         <section>
-          <h2>{text.companies}</h2>
-          <p class="soft">{isAtCompany ? text.signedInAtCompany : text.companiesHint}</p>
+          <h2>{text.sso}</h2>
+          <p class="soft">{isSso ? text.signedInWithSso : text.ssoHint}</p>
           <div class="card rows">
-            {account.companies.map(({ id, company, tenantId }) => (
+            {account.ssoProviders.map(({ id, company, tenantId }) => (
               <Entry key={id} name={company} description={tenantId} />
             ))}
           </div>
@@ -121,8 +121,8 @@ export function AccountPage(): JSX.Element {
           />
         </Dialog>
       )}
-      {!isAtCompany && <TwoFactor isOn={user.twoFactorEnabled === true} onChange={load} />}
-      {!isAtCompany && <ChangePassword onChange={load} />}
+      {!isSso && <TwoFactor isOn={user.twoFactorEnabled === true} onChange={load} />}
+      {!isSso && <ChangePassword onChange={load} />}
       <section>
         <h2>{text.sessions}</h2>
         <div class="card rows">
@@ -223,13 +223,13 @@ async function loaded(): Promise<Account | null> {
     go("sign-in#account");
     return null;
   }
-  const [{ sessions }, passkeys, ofPerson, { providers: companies }] = await Promise.all([
+  const [{ sessions }, passkeys, ofPerson, { providers: ssoProviders }] = await Promise.all([
     auth<Pick<Account, "sessions">>("sessions"),
     auth<Account["passkeys"]>("passkey/list-user-passkeys"),
     tenants(),
-    auth<{ readonly providers: readonly Company[] }>("providers/linked"),
+    auth<{ readonly providers: readonly SsoProvider[] }>("providers/linked"),
   ]);
-  return { user: signIn.user, isAtCompany: Boolean(signIn.session.provider), sessions, passkeys, tenants: ofPerson, companies };
+  return { user: signIn.user, isSso: Boolean(signIn.session.provider), sessions, passkeys, tenants: ofPerson, ssoProviders };
 }
 
 /** Returns browser and system of a device, as far as its user agent tells them. */

@@ -47,7 +47,7 @@ export interface User {
 
 interface SignIn {
   readonly user: User;
-  /** `provider` is set after a sign-in at a company. */
+  /** `provider` is set after single sign-on. */
   readonly session: { readonly provider?: string | null };
 }
 

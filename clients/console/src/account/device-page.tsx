@@ -51,12 +51,12 @@ export function DevicePage(): JSX.Element {
             {text.allow}
           </button>
           <button type="button" class="button wide" disabled={isBusy} onClick={() => answer("deny", "refused")}>
-            {text.refuse}
+            {text.deny}
           </button>
         </>
       )}
       {step === "allowed" && <p role="status">{text.deviceAllowed}</p>}
-      {step === "refused" && <p role="status">{text.deviceRefused}</p>}
+      {step === "refused" && <p role="status">{text.deviceDenied}</p>}
     </>
   );
 }

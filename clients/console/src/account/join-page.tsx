@@ -8,8 +8,8 @@ import { auth } from "./auth-client.ts";
 import { fragment, go, type TenantOfPerson } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 
-/** In place of the invitation's token, after a sign-in at a company. The browser has the token in a cookie since then. */
-const FROM_COMPANY = "signed-in";
+/** In place of the invitation's token, after single sign-on. The browser has the token in a cookie since then. */
+const FROM_SSO = "signed-in";
 
 /** Whether the page creates accounts without an invitation. */
 const isOpen = fragment === "" && SIGN_IN?.isOpen === true;
@@ -21,14 +21,14 @@ export function JoinPage(): JSX.Element {
   const { run, isBusy, problem } = useAction();
   useEffect(() => {
     run(async () => {
-      if (fragment === FROM_COMPANY) return accept();
+      if (fragment === FROM_SSO) return accept();
       if (isOpen) return setValid(true);
       await auth("invitation", { token: fragment });
       setValid(true);
     });
   }, []);
   const accept = async () => {
-    // Without an invitation, the sign-in page says how it goes on.
+    // Without an invitation, the sign-in page says what to do next.
     if (isOpen) return go("sign-in");
     const { tenantId } = await auth<TenantOfPerson>("accept", {});
     chooseTenant(tenantId);
@@ -53,7 +53,7 @@ export function JoinPage(): JSX.Element {
         </Form>
       )}
       {isValid && !isNew && (
-        <SignInForm action={text.signInAndJoin} onSignedIn={accept} returnTo={new URL(`join#${FROM_COMPANY}`, ROOT).href} />
+        <SignInForm action={text.signInAndJoin} onSignedIn={accept} returnTo={new URL(`join#${FROM_SSO}`, ROOT).href} />
       )}
       {isValid && (
         <button type="button" class="quiet" onClick={() => setNew(!isNew)}>

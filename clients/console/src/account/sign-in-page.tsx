@@ -6,7 +6,7 @@ import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
 import { signInWithPasskey } from "./passkeys.ts";
 import { fragment, go, tenants } from "./places.ts";
-import { CompanySignIn, companyProblem } from "./single-sign-on.tsx";
+import { SingleSignOn, ssoProblem } from "./single-sign-on.tsx";
 
 /** Signs in, and returns to the page that the person came from. */
 export function SignInPage(): JSX.Element {
@@ -30,7 +30,7 @@ export function SignInPage(): JSX.Element {
   return (
     <>
       <h1>{text.signIn}</h1>
-      <Problem message={companyProblem()} />
+      <Problem message={ssoProblem()} />
       <SignInForm action={text.signIn} onSignedIn={enter} />
       {SIGN_IN?.canSendMail && <a href="reset-password">{text.forgot}</a>}
       {SIGN_IN?.isOpen && <a href="join">{text.createAccount}</a>}
@@ -61,7 +61,7 @@ interface SignInFormProps {
   /** Address of the person, if only they may sign in. */
   readonly email?: string | undefined;
   readonly onSignedIn: () => Promise<void>;
-  /** Address to return to from the provider of a company; by default that of the page. */
+  /** Address to return to from a single sign-on provider; by default that of the page. */
   readonly returnTo?: string;
 }
 
@@ -97,7 +97,7 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
       <button type="button" class="button wide" disabled={isBusy} onClick={() => run(usePasskey)}>
         {text.withPasskey}
       </button>
-      <CompanySignIn {...(returnTo === undefined ? {} : { returnTo })} />
+      <SingleSignOn {...(returnTo === undefined ? {} : { returnTo })} />
     </>
   );
 }

@@ -5,8 +5,8 @@ import { accountText as text } from "../texts/account.ts";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth } from "./auth-client.ts";
 
-/** A provider at which the people of a company sign in. */
-export interface Company {
+/** A single sign-on provider. */
+export interface SsoProvider {
   readonly id: string;
   readonly tenantId: string;
   readonly company: string;
@@ -14,12 +14,12 @@ export interface Company {
 
 /** Companies that the page can name, and whether there are others. */
 interface Companies {
-  readonly providers: readonly Company[];
+  readonly providers: readonly SsoProvider[];
   readonly hasOthers: boolean;
 }
 
-/** Offers to sign in at one's company. @param returnTo address of the page to return to, by default this one */
-export function CompanySignIn({ returnTo = location.href }: { readonly returnTo?: string }): JSX.Element | null {
+/** Offers single sign-on. @param returnTo address of the page to return to, by default this one */
+export function SingleSignOn({ returnTo = location.href }: { readonly returnTo?: string }): JSX.Element | null {
   const [{ providers, hasOthers }, setCompanies] = useState<Companies>({ providers: [], hasOthers: false });
   const [asksAddress, setAsksAddress] = useState(false);
   const { run, isBusy, problem } = useAction();
@@ -33,7 +33,7 @@ export function CompanySignIn({ returnTo = location.href }: { readonly returnTo?
     for (const name of ["error", "error_description"]) back.searchParams.delete(name);
     const request = { ...choice, callbackURL: back.href, errorCallbackURL: new URL("sign-in", ROOT).href };
     const { url } = await auth<{ url: string }>("sign-in/sso", request).catch((error: unknown) => {
-      if (error instanceof AuthError && "email" in choice && error.code.startsWith("NO_PROVIDER")) throw new Error(text.noCompany);
+      if (error instanceof AuthError && "email" in choice && error.code.startsWith("NO_PROVIDER")) throw new Error(text.noSso);
       throw error;
     });
     location.assign(url);
@@ -47,12 +47,12 @@ export function CompanySignIn({ returnTo = location.href }: { readonly returnTo?
       ))}
       {hasOthers && !asksAddress && (
         <button type="button" class="button wide" onClick={() => setAsksAddress(true)}>
-          {text.atCompany}
+          {text.withSso}
         </button>
       )}
       {asksAddress && (
-        <Form action={text.atCompany} onSubmit={({ email = "" }) => leave({ email })}>
-          <Field label={text.companyEmail} name="email" type="email" autoComplete="email" autoFocus />
+        <Form action={text.withSso} onSubmit={({ email = "" }) => leave({ email })}>
+          <Field label={text.ssoEmail} name="email" type="email" autoComplete="email" autoFocus />
         </Form>
       )}
       <Problem message={problem} />
@@ -60,12 +60,12 @@ export function CompanySignIn({ returnTo = location.href }: { readonly returnTo?
   );
 }
 
-/** Returns why a sign-in at a company has failed, for the page to which it returns; null if none has. */
-export function companyProblem(): string | null {
+/** Returns why single sign-on has failed, for the page to which it returns; null if none has. */
+export function ssoProblem(): string | null {
   const error = new URLSearchParams(location.search).get("error");
   if (error === null) return null;
   if (error === "account not linked") return text.notLinked;
   if (error === "ADDRESS_TAKEN") return text.addressTaken;
   if (error === "ADDRESS_UNVERIFIED") return text.addressUnverified;
-  return error === "FOREIGN_ADDRESS" ? text.foreignAddress : text.companyFailed;
+  return error === "FOREIGN_ADDRESS" ? text.foreignAddress : text.ssoFailed;
 }

@@ -16,7 +16,7 @@ export interface AuditFilters {
 export const NO_FILTERS: AuditFilters = { search: "", actor: "", kind: "", subject: "", from: "", to: "" };
 const NAMES = Object.keys(NO_FILTERS) as (keyof AuditFilters)[];
 
-/** Beginnings of the types of each kind of entry. */
+/** Prefixes of the types of each kind of entry. */
 export const KINDS = {
   members: "member.joined,member.added,member.role_changed,member.email_changed,member.removed,invitation.,role.",
   "sign-ins": "member.signed,member.sign_in",

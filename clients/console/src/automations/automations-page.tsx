@@ -51,7 +51,7 @@ function AutomationList(): JSX.Element {
   const found = isLong ? automations.filter(({ name }) => containsWords(name, search)) : automations;
   if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   if (value === null) return <Skeleton lines={6} />;
-  if (value.length === 0) return <Beginning />;
+  if (value.length === 0) return <EmptyState />;
   return (
     <section>
       <p class="soft">{text.why}</p>
@@ -76,7 +76,7 @@ function AutomationList(): JSX.Element {
 }
 
 /** Shown in place of an empty list. */
-function Beginning(): JSX.Element {
+function EmptyState(): JSX.Element {
   if (!may("automation:write")) return <p class="soft">{text.noneYet}</p>;
   return (
     <section>

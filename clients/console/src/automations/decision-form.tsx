@@ -9,7 +9,7 @@ import { automationsText as text } from "../texts/automations.ts";
 import { clockTime } from "../texts/format.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 
-/** Lets a person decide whether a run goes on. */
+/** Lets a person decide whether a run continues. */
 export function DecisionForm({ runId, step, onDecided }: { runId: string; step: RecordedStep; onDecided: () => void }): JSX.Element {
   const id = useId();
   const [comment, setComment] = useState("");

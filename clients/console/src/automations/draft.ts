@@ -24,7 +24,7 @@ export interface StepDraft {
   readonly text: string;
   /** Empty for the default agent. */
   readonly agentType: string;
-  /** Name of the step whose session continues; empty for a session of its own. */
+  /** Name of the step whose session continues; empty for a new session. */
   readonly continues: string;
   readonly withinHours: number;
 }
@@ -80,7 +80,7 @@ export function creationOf(draft: Draft): NewAutomation {
   };
 }
 
-/** Returns the request that changes an automation. Triggers stand in it only if they were changed, because intervals start anew. Pure. */
+/** Returns the request that changes an automation. Triggers stand in it only if they were changed, because intervals restart. Pure. */
 export function changesOf(draft: Draft, before: Automation): AutomationPatch {
   const { triggers, ...changes } = creationOf(draft);
   const areSameTriggers = JSON.stringify(triggers) === JSON.stringify(before.triggers);

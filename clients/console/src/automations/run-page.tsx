@@ -17,7 +17,7 @@ import { DecisionForm } from "./decision-form.tsx";
 import { RunState } from "./run-state.tsx";
 import { isOpen, useRunChanges } from "./use-run-changes.ts";
 
-/** A run with its steps. Here people decide whether it goes on. */
+/** A run with its steps. Here people decide whether it continues. */
 export function RunPage(): JSX.Element {
   const { value: page } = route;
   const runId = page.page === "automation-run" ? page.runId : "";

@@ -78,7 +78,7 @@ export function TriggersField({ triggers, onChange, webhookSecret, onSecret, has
 function IntervalFields({ trigger, onChange }: { trigger: IntervalTrigger; onChange: (trigger: IntervalTrigger) => void }): JSX.Element {
   const { seconds, activeHours } = trigger;
   const largest = ["86400", "3600", "60"].find((each) => seconds % Number(each) === 0) ?? "1";
-  // A person who types 60 minutes goes on in minutes.
+  // A person who types 60 minutes keeps the unit.
   const [unit, setUnit] = useState(largest);
   const count = seconds / Number(unit);
   const set = (nextCount: number, nextUnit: string) =>

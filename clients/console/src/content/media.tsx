@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Media } from "../../../typescript/src/index.ts";
 import { connection } from "../gateway/client.ts";
-import { loadMedia, PICTURE } from "../gateway/media.ts";
+import { IMAGE_TYPE, loadMedia } from "../gateway/media.ts";
 import { route } from "../page/router.ts";
 import { saveFrom } from "../page/save-file.ts";
 import { text } from "../texts/en.ts";
@@ -10,11 +10,11 @@ import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { sourceOf } from "./media-source.ts";
 
-/** A picture, or the name of another file as a link to it. @param description text for those who cannot see the picture */
+/** An image, or the name of another file as a link to it. @param description text for those who cannot see the image */
 export function MediaView({ media, description }: { media: Media; description: string }): JSX.Element {
   const { mimeType, name, path } = media;
   const title = name ?? path ?? (description || mimeType);
-  const isPicture = PICTURE.test(mimeType);
+  const isImage = IMAGE_TYPE.test(mimeType);
   const [address, setAddress] = useState<string | null>(null);
   const loaded = useRef<Media | null>(null);
   const [hasFailed, setFailed] = useState(false);
@@ -34,11 +34,11 @@ export function MediaView({ media, description }: { media: Media; description: s
   const source = sourceOf(media);
   const isOnline = connection.value === "open";
   useEffect(() => {
-    // A picture that could not be loaded is there when the connection is back.
-    if (isPicture && source === "gateway" && loaded.current !== media && (isOnline || media.data !== undefined)) void load();
+    // An image that could not be loaded is there when the connection is back.
+    if (isImage && source === "gateway" && loaded.current !== media && (isOnline || media.data !== undefined)) void load();
   }, [media, isOnline]);
   useEffect(() => () => URL.revokeObjectURL(address ?? ""), [address]);
-  if (isPicture && address !== null) return <img class="picture" src={address} alt={description || title} />;
+  if (isImage && address !== null) return <img class="image" src={address} alt={description || title} />;
   const content = (
     <>
       <Icon name="file" />

@@ -9,7 +9,7 @@ import { changesOf } from "../files/changed-files.ts";
 import { client, may } from "../gateway/client.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
 import { connected } from "../gateway/patience.ts";
-import { takeBack } from "../gateway/rewind.ts";
+import { rewindTurn } from "../gateway/rewind.ts";
 import { runAgain } from "../gateway/run-again.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
@@ -92,7 +92,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
   const repeat = isChangeable ? (start: TurnStarted) => void runAgain(opened, start) : undefined;
   const last = view.turns.at(-1);
   const isIdle = view.activeTurn === null && view.queue.length === 0;
-  const rewind = useCallback((turn: TurnView) => attempt(takeBack(opened, turn)), [opened]);
+  const rewind = useCallback((turn: TurnView) => attempt(rewindTurn(opened, turn)), [opened]);
   useShortcuts({ "Alt ArrowUp": () => moveToTurn(-1), "Alt ArrowDown": () => moveToTurn(1) });
   const shown = useShownTurn(opened, view, "turnId" in route ? route.turnId : undefined);
   if (page === "changes") {
@@ -127,7 +127,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
       label={text.conversation}
       shown={shown}
       onStart={(isMovedUp) => {
-        // If what was loaded is folded, the person is still at the start, and decides whether to go on.
+        // If what was loaded is folded, the person is still at the start, and decides whether to continue.
         const isFolded = document.querySelector(".turn")?.querySelector(".earlier-parts") != null;
         if (earlierProblem === null && (isMovedUp || !isFolded)) void opened.loadEarlier();
       }}

@@ -40,7 +40,7 @@ test("neighbouring reads and searches are one part, until something else happens
   ]);
 });
 
-test("a permission belongs to its tool call, and an open request is not a part of its own", () => {
+test("a permission belongs to its tool call, and an open request is not a separate part", () => {
   const asked = [{ type: "tool_call_start", toolCallId: "run", toolName: "run", kind: "execute" }, permission] as Body[];
   expect(partsAfter(...asked)).toMatchObject([{ kind: "tool", permission: "waiting" }]);
   const answer: Body = { type: "approval_resolved", requestId: "r", optionId: "allow", approved: true, userId: "ada" };

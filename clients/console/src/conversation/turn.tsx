@@ -29,7 +29,7 @@ interface TurnProps {
   readonly turn: TurnView;
   /** Runs a prompt again. Absent if the person may not. */
   readonly onRepeat?: ((start: TurnStarted) => void) | undefined;
-  /** Takes back the turn and all later ones. Absent if the person may not, or while a turn is running. */
+  /** Rewinds the turn and all later ones. Absent if the person may not, or while a turn is running. */
   readonly onRewind?: ((turn: TurnView) => void) | undefined;
 }
 
@@ -197,9 +197,9 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   if (end === undefined) return null;
   const took = startedAt === undefined ? null : duration(end.ts - startedAt);
   const written = items.flatMap((item) => (item.type === "text" ? [item.text] : [])).join("");
-  const takeBack = onRewind !== undefined && (
-    <button type="button" class="quiet" title={text.takeBackWhy} onClick={() => onRewind(turn)}>
-      {text.takeBack}
+  const rewindButton = onRewind !== undefined && (
+    <button type="button" class="quiet" title={text.rewindWhy} onClick={() => onRewind(turn)}>
+      {text.rewind}
     </button>
   );
   if (end.type === "turn_error") {
@@ -212,7 +212,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
             {text.runAgain}
           </button>
         )}
-        {takeBack}
+        {rewindButton}
       </div>
     );
   }
@@ -224,7 +224,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
     <footer class="turn-end">
       <span>{facts.filter(Boolean).join(" · ")}</span>
       {written !== "" && <CopyButton content={written} label={text.copyAnswer} />}
-      {takeBack}
+      {rewindButton}
     </footer>
   );
 }

@@ -7,7 +7,7 @@ import { MediaView } from "../content/media.tsx";
 import { may } from "../gateway/client.ts";
 import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { openSession } from "../gateway/open-session.ts";
-import { takeBack } from "../gateway/rewind.ts";
+import { rewindTurn } from "../gateway/rewind.ts";
 import { quote } from "../page/drafts.ts";
 import { changesText as text } from "../texts/changes.ts";
 import { bytes } from "../texts/format.ts";
@@ -57,7 +57,7 @@ export function Changes({ sessionId, view }: { sessionId: string; view: SessionV
   );
 }
 
-/** The prompt of the last turn that changed files, and a button that takes it back. */
+/** The prompt of the last turn that changed files, and a button that rewinds it. */
 function LastTurn({ sessionId, view }: { sessionId: string; view: SessionView }): JSX.Element | null {
   const [problem, setProblem] = useState<string | null>(null);
   const turn = lastChanged(view.turns);
@@ -71,10 +71,10 @@ function LastTurn({ sessionId, view }: { sessionId: string; view: SessionView })
         disabled={view.activeTurn !== null || view.queue.length > 0}
         onClick={() => {
           setProblem(null);
-          takeBack(openSession(sessionId), turn).catch((error: Error) => setProblem(error.message));
+          rewindTurn(openSession(sessionId), turn).catch((error: Error) => setProblem(error.message));
         }}
       >
-        {text.takeBackTurn}
+        {text.rewindTurn}
       </button>
       {problem !== null && (
         <p class="bad" role="alert">
@@ -148,20 +148,20 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
   );
 });
 
-/** The versions of a file that is not text: pictures beside each other, or their sizes. */
+/** The versions of a file that is not text: images beside each other, or their sizes. */
 function BinaryChange({ before, after }: { before: FileVersion | null; after: FileVersion | null }): JSX.Element {
   const shown = [
     { version: before, name: text.before },
     { version: after, name: text.after },
   ].flatMap(({ version, name }) => (version === null ? [] : [{ version, name }]));
-  if (shown.every(({ version }) => version.picture === null)) {
+  if (shown.every(({ version }) => version.image === null)) {
     return <p class="soft padded">{text.binaryFile(shown.map(({ version }) => bytes(version.size)).join(" → "))}</p>;
   }
   return (
-    <div class="pictures">
+    <div class="images">
       {shown.map(({ version, name }) => (
         <figure key={name}>
-          {version.picture !== null && <MediaView media={version.picture} description={name} />}
+          {version.image !== null && <MediaView media={version.image} description={name} />}
           <figcaption class="soft">
             {shown.length > 1 && `${name} · `}
             {bytes(version.size)}

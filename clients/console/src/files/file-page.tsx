@@ -152,12 +152,12 @@ function Content({ sessionId, path, version, actions }: ContentProps): JSX.Eleme
       </header>
       {problem !== null && <Problem error={problem} size={size} />}
       {value === null && problem === null && <Skeleton lines={8} />}
-      {current?.picture != null && (
-        <div class="pictures">
-          <MediaView media={current.picture} description={path} />
+      {current?.image != null && (
+        <div class="images">
+          <MediaView media={current.image} description={path} />
         </div>
       )}
-      {current !== undefined && current !== null && content === null && current.picture === null && (
+      {current !== undefined && current !== null && content === null && current.image === null && (
         <p class="soft padded">{text.binaryFile(bytes(size))}</p>
       )}
       {content !== null && view === "content" && (

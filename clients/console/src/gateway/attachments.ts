@@ -1,6 +1,6 @@
 import { effect, type Signal, signal } from "@preact/signals";
 import type { Attachment, Media } from "../../../typescript/src/index.ts";
-import { loadMedia, PICTURE } from "./media.ts";
+import { IMAGE_TYPE, loadMedia } from "./media.ts";
 import { connected } from "./patience.ts";
 
 /** A file that goes with the next message. It is uploaded while the person writes. */
@@ -11,7 +11,7 @@ export interface AttachedFile {
   readonly size: number | null;
   /** ID of the uploaded file. */
   readonly uploaded: Promise<string>;
-  /** Address of a small picture; null if there is none. */
+  /** Address of a small image; null if there is none. */
   readonly preview: string | null;
   /** Whether earlier prompts have used the same uploaded file, which must stay for those that are run again. */
   readonly isShared: boolean;
@@ -52,7 +52,7 @@ export function attach(files: Iterable<File>): AttachedFile[] {
     name: file.name,
     size: file.size,
     uploaded: upload(file),
-    preview: PICTURE.test(file.type) ? URL.createObjectURL(file) : null,
+    preview: IMAGE_TYPE.test(file.type) ? URL.createObjectURL(file) : null,
     isShared: false,
   }));
 }

@@ -82,7 +82,7 @@ async function authorizationUrl(issuer: Issuer, { state, verifier }: Pending): P
  * Completes a sign-in when the issuer has sent the person back.
  *
  * @returns null if nobody was sent back
- * @throws Error if the issuer refuses
+ * @throws Error if the issuer rejects
  */
 export async function returnFromSignIn(): Promise<Grant | null> {
   const answer = new URLSearchParams(location.search);
@@ -98,7 +98,7 @@ export async function returnFromSignIn(): Promise<Grant | null> {
   return grantFrom(answer, issuer, pending);
 }
 
-/** Exchanges the answer of an issuer for a token. @throws Error if the issuer refuses */
+/** Exchanges the answer of an issuer for a token. @throws Error if the issuer rejects */
 function grantFrom(answer: URLSearchParams, issuer: Issuer, { verifier }: Pending): Promise<Grant> {
   const code = answer.get("code");
   if (code === null) throw new Error(answer.get("error_description") ?? answer.get("error") ?? "The issuer sent no code.");

@@ -13,7 +13,7 @@ export { OPTIONS as connectionOptions };
 
 /** State of the connection as people see it. */
 export const connection = signal<"connecting" | "open" | "lost" | "closed">("connecting");
-/** The error that closed the connection for good, such as another version of the protocol. */
+/** The error that closed the connection permanently, such as another version of the protocol. */
 export const closedBy = signal<Error | null>(null);
 /** Message of the gateway while the tenant is suspended; otherwise null. */
 export const suspension = signal<string | null>(null);

@@ -7,7 +7,7 @@ import { KEPT_ITEMS, MAX_ITEMS, withEarlier, withoutFirstItems, withoutFirstTurn
 /** A turn with a request that is open, and then with this many finished tool calls. */
 function longTurn(calls: number): DurableEvent[] {
   return logOf(
-    { type: "turn_started", text: "Go on", userId: "dana" },
+    { type: "turn_started", text: "Continue", userId: "dana" },
     { type: "question_requested", requestId: "open", question: "Who?" },
     { type: "tool_call_start", toolCallId: "server", toolName: "serve" },
     ...Array.from({ length: calls }, (_, call) => [

@@ -1,16 +1,16 @@
 import type { FileContent, Media } from "../../../typescript/src/index.ts";
 import { client } from "./client.ts";
 
-/** A version of a file: text, a picture, or only its size if it is neither. */
+/** A version of a file: text, an image, or only its size if it is neither. */
 export interface FileVersion {
   readonly text: string | null;
-  readonly picture: Media | null;
+  readonly image: Media | null;
   /** Bytes. */
   readonly size: number;
 }
 
-/** Types of pictures by the ending of their file's name. */
-const PICTURES: Readonly<Record<string, string>> = {
+/** Types of images by the ending of their file's name. */
+const IMAGE_TYPES: Readonly<Record<string, string>> = {
   png: "image/png",
   jpg: "image/jpeg",
   jpeg: "image/jpeg",
@@ -45,9 +45,9 @@ export function loadVersion(sessionId: string, path: string, iteration: number):
 }
 
 export function versionOf({ path, content, encoding, size }: Pick<FileContent, "path" | "content" | "encoding" | "size">): FileVersion {
-  if (encoding === "utf8") return { text: content, picture: null, size };
-  const mimeType = PICTURES[path.slice(path.lastIndexOf(".") + 1).toLowerCase()];
-  return { text: null, picture: mimeType === undefined ? null : { mimeType, data: content, name: path }, size };
+  if (encoding === "utf8") return { text: content, image: null, size };
+  const mimeType = IMAGE_TYPES[path.slice(path.lastIndexOf(".") + 1).toLowerCase()];
+  return { text: null, image: mimeType === undefined ? null : { mimeType, data: content, name: path }, size };
 }
 
 function dropOldest(): void {

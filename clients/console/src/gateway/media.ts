@@ -2,8 +2,8 @@ import type { Media } from "../../../typescript/src/index.ts";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { token } from "./token.ts";
 
-/** Types that the browser shows as pictures without running anything in them. */
-export const PICTURE = /^image\/(png|jpeg|gif|webp|avif|bmp)$/;
+/** Types that the browser shows as images without running anything in them. */
+export const IMAGE_TYPE = /^image\/(png|jpeg|gif|webp|avif|bmp)$/;
 
 /** Loads the content of a file. @throws Error if it is not available */
 export async function loadMedia({ data, url, mimeType }: Media): Promise<Blob> {

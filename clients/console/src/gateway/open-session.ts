@@ -24,7 +24,7 @@ const FEW = 100;
 const MAX_EVENTS = 5000;
 const KEPT_EVENTS = 2000;
 /** Events with which a part of a turn begins. Texts and thoughts would be cut by others. */
-const BEGINNINGS: ReadonlySet<string> = new Set(["turn_started", "thinking.start", "tool_call_start"]);
+const START_EVENTS: ReadonlySet<string> = new Set(["turn_started", "thinking.start", "tool_call_start"]);
 /** Number of characters of output of which the page shows only the end. */
 const LONG_OUTPUT = 500_000;
 /** Number of sessions that stay joined, so that going back to them takes no time. */
@@ -218,7 +218,7 @@ export class OpenSession {
       events = [...page, ...events];
       from -= page.length;
       if (events.length < MAX_LOADED && page.length === PAGE) continue;
-      const part = events.findIndex(({ type }) => BEGINNINGS.has(type));
+      const part = events.findIndex(({ type }) => START_EVENTS.has(type));
       if (from > first && (part !== -1 || isEndOfOutput(events))) {
         events = events.slice(Math.max(0, part));
         break;

@@ -18,11 +18,11 @@ export async function isPushed(): Promise<boolean> {
  * Registers this browser for push messages. The browser asks for its permission.
  *
  * @param key public key of the gateway
- * @throws DOMException if the person or the browser refuses
+ * @throws DOMException if the person or the browser rejects
  */
 export async function startPush(key: string): Promise<void> {
   const { pushManager } = await startWorker();
-  // The browser refuses another key while there is a subscription.
+  // The browser rejects another key while there is a subscription.
   await (await pushManager.getSubscription())?.unsubscribe();
   const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
   const id = deviceId() ?? crypto.randomUUID();

@@ -5,10 +5,10 @@ import { attachAgain, attachmentsOf, detach, filesOf } from "./attachments.ts";
 import { client } from "./client.ts";
 import type { OpenSession } from "./open-session.ts";
 
-/** Takes back a turn and all later ones, if the person confirms it. The prompt returns to the text field, with its files. @throws GatewayError */
-export async function takeBack({ id: sessionId, view }: OpenSession, { id: turnId, start }: TurnView): Promise<void> {
+/** Rewinds a turn and all later ones, if the person confirms it. The prompt returns to the text field, with its files. @throws GatewayError */
+export async function rewindTurn({ id: sessionId, view }: OpenSession, { id: turnId, start }: TurnView): Promise<void> {
   const turns = view.peek()?.turns ?? [];
-  if (!confirm(text.reallyTakeBack(turns.length - 1 - turns.findIndex(({ id }) => id === turnId)))) return;
+  if (!confirm(text.confirmRewind(turns.length - 1 - turns.findIndex(({ id }) => id === turnId)))) return;
   const attached = attachAgain(start?.attachments);
   try {
     // The session's copies of the files go with the turn.

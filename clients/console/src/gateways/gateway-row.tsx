@@ -8,20 +8,20 @@ const DOTS = { serving: "done", draining: "working", silent: "failed" } as const
 
 interface GatewayRowProps {
   readonly gateway: GatewayStatus;
-  /** Time of the latest beat of any gateway in Unix ms, which does not depend on the clock of the browser. */
-  readonly latestBeat: number;
+  /** Time of the latest heartbeat of any gateway in Unix ms, which does not depend on the clock of the browser. */
+  readonly latestHeartbeat: number;
   readonly onDrain: () => void;
 }
 
 /** A running gateway with its state and load. */
-export function GatewayRow({ gateway, latestBeat, onDrain }: GatewayRowProps): JSX.Element {
+export function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX.Element {
   const { name, address, version, state, startedAt, lastBeatAt, owns, runningTurns } = gateway;
   const isMute = runningTurns === undefined;
   const load = [...(isMute ? [] : [text.turns(runningTurns)]), ...owns.map(text.owns)];
   const facts = [
     text.version(version),
     text.started(clockTime(Date.parse(startedAt))),
-    ...(address === null ? [] : [text.lastBeat(latestBeat - Date.parse(lastBeatAt)), address]),
+    ...(address === null ? [] : [text.lastHeartbeat(latestHeartbeat - Date.parse(lastBeatAt)), address]),
   ];
   return (
     <div class="setting job">

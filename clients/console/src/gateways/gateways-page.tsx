@@ -26,7 +26,7 @@ export function GatewaysPage(): JSX.Element {
   const gateways = list.value ?? [];
   const isCluster = gateways.some(({ address }) => address !== null);
   const isAlone = gateways.length > 0 && !isCluster;
-  const latestBeat = Math.max(...gateways.map(({ lastBeatAt }) => Date.parse(lastBeatAt)));
+  const latestHeartbeat = Math.max(...gateways.map(({ lastBeatAt }) => Date.parse(lastBeatAt)));
   const drain = async (gatewayId: string) => {
     await requested(() => rest.gateways.drain({ gatewayId }));
     list.reload();
@@ -48,7 +48,9 @@ export function GatewaysPage(): JSX.Element {
         isPartial={list.showMore !== null}
         footer={<MoreRow onClick={list.showMore} />}
       >
-        {(gateway) => <GatewayRow key={gateway.id} gateway={gateway} latestBeat={latestBeat} onDrain={() => setDrained(gateway)} />}
+        {(gateway) => (
+          <GatewayRow key={gateway.id} gateway={gateway} latestHeartbeat={latestHeartbeat} onDrain={() => setDrained(gateway)} />
+        )}
       </ListSection>
       {isAlone && (
         <p class="soft">

@@ -74,13 +74,13 @@ function NewTask(): JSX.Element {
   const start = async ({ text: prompt, attachments }: Message) => {
     const repository = chosenRepository.value;
     const project = chosenProject.value;
-    const beginning = {
+    const taskOptions = {
       agentType: chosenAgent()?.agentType ?? FIRST_AGENT,
       // A person who has removed the repository of the project wants none.
       ...(repository === null && project === null ? {} : { repository }),
       ...(project === null ? {} : { projectId: project.id }),
     };
-    const sessionId = await startTask(beginning, prompt, attachments);
+    const sessionId = await startTask(taskOptions, prompt, attachments);
     chosenRepository.value = null;
     chosenProject.value = null;
     open({ page: "conversation", sessionId });

@@ -8,14 +8,14 @@ import { put } from "../gateway/sessions.ts";
 let unused: Session | null = null;
 
 /** Agent, repository and project of a new session. */
-export type Beginning = Pick<NewSession, "agentType" | "repository" | "projectId">;
+export type TaskOptions = Pick<NewSession, "agentType" | "repository" | "projectId">;
 
 /** Creates a session with its first prompt, and returns its ID. A prompt that is rejected leaves no session behind. @throws GatewayError */
-export async function startTask(beginning: Beginning, prompt: string, attachments: readonly Attachment[]): Promise<string> {
+export async function startTask(taskOptions: TaskOptions, prompt: string, attachments: readonly Attachment[]): Promise<string> {
   await connected();
-  const { agentType, repository, projectId } = beginning;
+  const { agentType, repository, projectId } = taskOptions;
   const isPlain = repository === undefined && projectId === undefined;
-  const session = isPlain && unused !== null && unused.agentType === agentType ? unused : (await client.createSession(beginning)).session;
+  const session = isPlain && unused !== null && unused.agentType === agentType ? unused : (await client.createSession(taskOptions)).session;
   unused = null;
   const { id: sessionId } = session;
   try {

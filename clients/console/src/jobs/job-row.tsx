@@ -14,7 +14,7 @@ interface JobRowProps {
   readonly onCancel: () => void;
 }
 
-/** Pictures of the states that matter. */
+/** Icons of the states that matter. */
 const DOTS = { running: "working", failed: "needs-you", dead: "failed" } as const satisfies Partial<Record<JobState, string>>;
 
 /** A job with its progress or failure, and what can be done about it. */

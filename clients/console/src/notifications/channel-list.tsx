@@ -64,7 +64,7 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
           <Toggle label={text.push} isOn={wantsPush ?? value?.isPushed ?? false} isDisabled={isLocked || !canPush} onChange={push} />
         </span>
       </Row>
-      <Row name={text.channels.email} description={value?.email ? text.mailTo(value.email) : text.noMail}>
+      <Row name={text.channels.email} description={value?.email ? text.emailTo(value.email) : text.noEmail}>
         {test("email")}
       </Row>
       <div class="setting">

@@ -13,7 +13,7 @@ export interface SignIn {
   readonly issuers?: readonly Issuer[];
   /** Whether people have their accounts at the gateway itself. */
   readonly hasAccounts?: boolean;
-  /** Whether the gateway can send links by mail. */
+  /** Whether the gateway can send links by email. */
   readonly canSendMail?: boolean;
   /** Whether people may create an account without an invitation. */
   readonly isOpen?: boolean;

@@ -6,7 +6,7 @@ export class RestingPlace {
   #place = "";
   #since = Number.NEGATIVE_INFINITY;
 
-  /** Stores the place at a time in ms. Returns whether the card has rested long enough. */
+  /** Stores the place at a time in ms. Returns whether the card has stayed in place long enough. */
   isAt(place: string, time: number): boolean {
     if (place !== this.#place) {
       this.#place = place;

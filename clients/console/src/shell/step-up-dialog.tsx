@@ -15,7 +15,7 @@ export function StepUpDialog({ onEnd }: StepUp): JSX.Element {
   const confirm = async () => {
     const user = await signedInUser();
     if (user?.id !== identity.value?.userId) {
-      // Otherwise the page would go on in the name of somebody else.
+      // Otherwise the page would continue in the name of somebody else.
       await auth("sign-out", {});
       throw new Error(text.otherPerson(identity.value?.email ?? ""));
     }

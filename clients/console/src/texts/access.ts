@@ -28,7 +28,7 @@ export const accessText = {
   lastOwner: "The only owner. To change this, make somebody else an owner first.",
   onlyAdminsManageMembers: "Owners and administrators invite members and change their roles.",
   changeOwnRole: "Change your own role?",
-  changeOwnRoleWhy: (role: string) => `You become ${role}. Only somebody else can take this back.`,
+  changeOwnRoleWhy: (role: string) => `You become ${role}. Only somebody else can undo this.`,
   change: "Change",
   removeMember: (name: string) => `Remove ${name}`,
   removeMemberTitle: (name: string) => `Remove ${name}?`,
@@ -61,8 +61,8 @@ export const accessText = {
   createLink: "Create the link",
   invitationLink: "Invitation link",
   sendLink: (email: string | undefined, until: string) =>
-    `${email === undefined ? "Send this link to the person." : `No mail was sent. Send this link to ${email}.`} It works once, until ${until}.`,
-  linkMailed: (email: string | undefined, until: string) => `The link was mailed to ${email}. It works once, until ${until}.`,
+    `${email === undefined ? "Send this link to the person." : `No email was sent. Send this link to ${email}.`} It works once, until ${until}.`,
+  linkEmailed: (email: string | undefined, until: string) => `The link was emailed to ${email}. It works once, until ${until}.`,
   copyLink: "Copy link",
   inviteAnother: "Invite somebody else",
   validUntil: (until: string) => `valid until ${until}`,
@@ -138,7 +138,7 @@ export const accessText = {
   // Sign-in for an action
   confirmIdentity: "Confirm that it is you",
   confirm: "Confirm",
-  confirmIdentityWhy: "This needs a recent sign-in. What you have typed stays, unless you leave the page to sign in at your company.",
+  confirmIdentityWhy: "This needs a recent sign-in. What you have typed stays, unless you leave the page for single sign-on.",
   otherPerson: (name: string) => `This is the account of somebody else. Sign in as ${name}.`,
 
   // Permissions

@@ -3,7 +3,7 @@ import { number } from "./format.ts";
 /** Texts of the page *Audit*, which is loaded when it is opened. */
 export const auditText = {
   title: "Audit",
-  why: "Who changed what, and what was refused.",
+  why: "Who changed what, and what was denied.",
   onlyAuditors: "Owners and administrators see this page.",
   search: "Search",
   searchHint: "Names, IDs, actions",
@@ -20,7 +20,7 @@ export const auditText = {
     files: "Files",
     settings: "Settings and projects",
     billing: "Credits and budget",
-    denied: "Refused requests",
+    denied: "Denied requests",
   },
   from: "From",
   to: "To",

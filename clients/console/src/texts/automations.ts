@@ -105,7 +105,7 @@ export const automationsText = {
   reject: "Reject",
   comment: "Comment for the next steps (optional)",
   onlyWriters: "You may not decide this.",
-  decided: (isApproved: boolean) => (isApproved ? "Approved. The run goes on." : "Rejected."),
+  decided: (isApproved: boolean) => (isApproved ? "Approved. The run continues." : "Rejected."),
 
   // Editor
   newTitle: "New automation",
@@ -135,7 +135,7 @@ export const automationsText = {
   question: "What should the person decide?",
   withinHoursField: "Hours to decide",
   continues: "Session",
-  ownSession: "A session of its own",
+  ownSession: "A new session",
   continuesOf: (name: string) => `Continue that of ${name}`,
   starts: "Starts",
   startsAfter: "after the steps above",
@@ -180,7 +180,7 @@ export const automationsText = {
   from: "From",
   to: "To",
   events: "Events",
-  eventsHint: "Beginnings of types in the journal, separated by commas, such as turn.failed",
+  eventsHint: "Prefixes of journal entry types, separated by commas, such as turn.failed",
   scheme: "How does the service sign its calls?",
   noScheme: "It does not. The address has a secret.",
   webhookSecret: "Secret for signatures",
@@ -196,7 +196,7 @@ export const automationsText = {
   rotateUrl: "Replace the address",
   copy: "Copy",
 
-  report: "Tell me the answer",
+  report: "Send me the answer",
   reports: {
     ...{ never: "Never", findings: "Only if there is something to report", always: "After every run" },
   } satisfies Record<AutomationReport, string>,

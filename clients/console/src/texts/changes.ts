@@ -17,7 +17,7 @@ export const changesText = {
   quoteAnyLine: "Click a line number to write to the agent about the line",
   binaryFile: (size: string) => `This file is not text (${size}).`,
   tooLarge: (size: string) => `This file is too large to be shown (${size}).`,
-  takeBackTurn: "Take back this turn",
+  rewindTurn: "Rewind this turn",
   restore: "Restore this version",
   restored: (iteration: number) => `Version ${iteration} is the newest again.`,
   fileIsDeleted: "This file is deleted. Restore a version to get it back.",

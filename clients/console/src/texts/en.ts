@@ -11,7 +11,7 @@ const ROLES = new Map([
   ["viewer", "Viewer"],
 ]);
 
-/** Returns the name of a role as people read it. Roles of a tenant's own have the name that they were given. */
+/** Returns the name of a role as people read it. Custom roles have the name that they were given. */
 export function roleName(role: string): string {
   return ROLES.get(role) ?? role;
 }
@@ -43,7 +43,7 @@ export const text = {
   // New task
   whatShouldBeDone: "What should be done?",
   onlyMembersCreate: "You can read all sessions. Members can give tasks to agents.",
-  describeTask: "Describe a task. It goes on when you close this page.",
+  describeTask: "Describe a task. It keeps running when you close this page.",
   agent: "Agent",
   repository: "Repository",
   noRepository: "No repository",
@@ -153,10 +153,10 @@ export const text = {
   unchargedCredits: (credits: string) => `${credits} ${credits === "1" ? "credit" : "credits"} (not charged)`,
   tokens: (tokens: number) => (tokens === 0 ? "" : count(tokens, "token", "tokens")),
   earlierParts: (parts: number) => `Show ${count(parts, "earlier step", "earlier steps")}`,
-  takeBack: "Take back",
-  takeBackWhy: "Returns the conversation and the files to the time before this turn",
-  reallyTakeBack: (later: number) =>
-    `Take back this turn${later === 0 ? "" : ` and ${count(later, "later one", "later ones")}`}? The files return to the time before it, too, if their earlier content is stored.`,
+  rewind: "Rewind",
+  rewindWhy: "Returns the conversation and the files to the time before this turn",
+  confirmRewind: (later: number) =>
+    `Rewind this turn${later === 0 ? "" : ` and ${count(later, "later one", "later ones")}`}? The files return to the time before it, too, if their earlier content is stored.`,
   filesLeft: (files: number, paths: readonly string[]) =>
     `${count(files, "file was", "files were")} left unchanged, because the earlier content is unknown or not stored${paths.length === 0 ? "." : `: ${paths.join(", ")}${paths.length < files ? ", …" : ""}`}`,
   copy: "Copy",
@@ -230,7 +230,7 @@ export const text = {
   notifications: "Notifications",
   inbox: "Inbox",
   inboxWith: (unread: number) => (unread === 0 ? "Inbox" : `Inbox, ${unread} unread`),
-  notify: "Tell me when an agent needs me",
+  notify: "Notify me when an agent needs me",
   notifyWhy: "While this page is open but hidden.",
   notificationsAreBlocked: "This browser blocks notifications of this page. Allow them in its settings.",
   notificationsNeedHttps: "This browser shows notifications only of pages that are loaded with HTTPS.",

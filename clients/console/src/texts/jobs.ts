@@ -12,7 +12,7 @@ export const jobsText = {
     running: "Running",
     queued: "Waiting",
     failed: "Failed, will be tried again",
-    dead: "Failed for good",
+    dead: "Failed permanently",
     done: "Done",
     cancelled: "Cancelled",
   } satisfies Record<JobState, string>,

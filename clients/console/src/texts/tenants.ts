@@ -53,10 +53,10 @@ export const tenantsText = {
   isOwn: "You are signed in to this tenant. Only this page keeps working for you.",
   purge: "Purge",
   purgeTitle: (name: string) => `Purge ${name}?`,
-  purgeWhy: "This removes its sessions, files, settings and members for good. Only a backup can bring them back.",
+  purgeWhy: "This permanently removes its sessions, files, settings and members. Only a backup can bring them back.",
   purgeName: "Name of the tenant",
   purgeHint: (name: string) => `Type “${name}” to confirm.`,
-  purgeAction: "Purge for good",
+  purgeAction: "Purge permanently",
   wrongName: "This is not the name of the tenant.",
 
   flags: "Flags",

@@ -12,7 +12,7 @@ export const webhooksText = {
   urlHint: "It receives POST requests, signed as Standard Webhooks define it.",
   description: "Description (optional)",
   kinds: "Send when",
-  /** Beginnings of the types of entries, and what they are about. */
+  /** Prefixes of the types of entries, and what they are about. */
   kindNames: [
     ["turn.failed", "A turn fails"],
     ["turn.completed", "A turn ends"],
@@ -21,10 +21,10 @@ export const webhooksText = {
     ["session.", "A session is created or changed"],
     ["member.", "Members join, change or sign in"],
     ["budget.exceeded", "A budget is exceeded"],
-    ["job.dead", "A job fails for good"],
+    ["job.dead", "A job fails permanently"],
   ] as const,
   otherKinds: "Other types (optional)",
-  otherKindsHint: "Beginnings of types in the journal, separated by spaces, for example: project. skill.changed",
+  otherKindsHint: "Prefixes of journal entry types, separated by spaces, for example: project. skill.changed",
   chooseKind: "Choose at least one occasion.",
   save: "Save",
   cancel: "Cancel",

@@ -62,7 +62,7 @@ const ICONS = {
 
 export type IconName = keyof typeof ICONS;
 
-/** A picture beside a text that says the same. Screen readers skip it. */
+/** An icon beside a text that says the same. Screen readers skip it. */
 export function Icon({ name, size = 16 }: { name: IconName; size?: number }): JSX.Element {
   return (
     <svg

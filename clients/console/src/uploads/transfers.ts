@@ -3,7 +3,7 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { uploadsText as text } from "../texts/uploads.ts";
 
-/** An upload of this tab. It goes on while the person looks at other pages. */
+/** An upload of this tab. It continues while the person looks at other pages. */
 export interface Transfer {
   readonly id: number;
   readonly file: File;

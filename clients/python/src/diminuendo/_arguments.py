@@ -16,7 +16,7 @@ Unset: TypeAlias = Literal[_Unset.UNSET]
 """The type of `UNSET`."""
 
 UNSET: Final = _Unset.UNSET
-"""Default of optional arguments for which None has a meaning of its own."""
+"""Default of optional arguments for which None has its own meaning."""
 
 
 def gathered(

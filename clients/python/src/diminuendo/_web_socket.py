@@ -29,7 +29,7 @@ class SocketOwner(Protocol):
         """The connection was closed. No further events follow."""
         ...
 
-    def socket_refused(self, problem: str, response: Response | None) -> None:
+    def socket_rejected(self, problem: str, response: Response | None) -> None:
         """The connection could not be opened. `response` is the one that rejected the upgrade, if any."""
         ...
 
@@ -112,11 +112,11 @@ class WebSocket:
         try:
             connection = await self._connecting
         except InvalidStatus as error:
-            self._refused(f"it responded with status {error.response.status_code}", error.response)
+            self._rejected(f"it responded with status {error.response.status_code}", error.response)
             return
         except Exception as error:
             # Report every error, for example an invalid proxy setting, so that callers do not wait forever.
-            self._refused(str(error) or type(error).__name__, None)
+            self._rejected(str(error) or type(error).__name__, None)
             return
         if isinstance(connection, _Connection):
             self._connection = connection
@@ -151,10 +151,10 @@ class WebSocket:
             # The reader reports it.
             return
 
-    def _refused(self, problem: str, response: Response | None) -> None:
+    def _rejected(self, problem: str, response: Response | None) -> None:
         if not self._is_over:
             self._is_over = True
-            self._owner.socket_refused(problem, response)
+            self._owner.socket_rejected(problem, response)
 
 
 _ENDING: set[asyncio.Task[None]] = set()

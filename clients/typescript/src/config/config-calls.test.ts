@@ -75,7 +75,7 @@ test("a list is all of its pages, and says what the first one was up to date wit
   expect(await listing).toEqual({ items: [expect.objectContaining({ key: "a1" }), expect.objectContaining({ key: "a2" })], revision: 10 });
 });
 
-test("a refusal is an error with its code and what belongs to it", async () => {
+test("a rejection is an error with its code and what belongs to it", async () => {
   const { client, connection } = await connected();
   const refused = rejection(client.batch([{ op: "set", ...THEME, value: 1, cas: 4 }]));
   const details = [{ path: "/operations/0/cas", message: "is not the version" }];
@@ -86,7 +86,7 @@ test("a refusal is an error with its code and what belongs to it", async () => {
   expect(error).toMatchObject({
     name: "ConfigError",
     code: "VERSION_CONFLICT",
-    message: "refused with VERSION_CONFLICT",
+    message: "rejected with VERSION_CONFLICT",
     method: "config/batch",
     currentVersion: 5,
     operation: 0,
@@ -165,7 +165,7 @@ test("a write that is made again and meets another version may have met itself",
   expect(error).toMatchObject({ currentVersion: 4, cause: { code: "VERSION_CONFLICT" } });
 });
 
-test("a write that was refused on every connection it was sent on was refused", async () => {
+test("a write that was rejected on every connection it was sent on was rejected", async () => {
   const { client, connection } = await connected();
   const refused = rejection(client.set({ ...THEME, value: 1, cas: 3 }));
   connection.refuse(await connection.next("config/set"), "VERSION_CONFLICT", { currentVersion: 4 });
@@ -226,7 +226,7 @@ test("what could not be sent in time has not taken effect", async () => {
   expect(error.message).toBe("config/set could not be sent within 30 ms.");
 });
 
-test("a call that is too large is refused here, as it would cost the connection; one that just fits is sent", async () => {
+test("a call that is too large is rejected here, as it would cost the connection; one that just fits is sent", async () => {
   const { client, connection } = await connected();
   const frame = Buffer.byteLength(JSON.stringify({ jsonrpc: "2.0", id: 2, method: "config/set", params: { ...THEME, value: "" } }));
   const room = LIMITS.acpFrameBytes - frame;

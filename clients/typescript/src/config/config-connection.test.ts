@@ -23,7 +23,7 @@ test("without a token the client says nothing of itself, and needs no initialize
   expect(states).toEqual(["connecting", "open"]);
 });
 
-test("a token goes ahead of everything else, and is got anew for every connection", async () => {
+test("a token goes ahead of everything else, and is fetched again for every connection", async () => {
   const gateway = await ScriptedConfigGateway.start();
   let count = 0;
   const client = testConfigClient(gateway.url, { token: async () => `token-${++count}` });
@@ -45,7 +45,7 @@ test("a token goes ahead of everything else, and is got anew for every connectio
 });
 
 test.each(["AUTH_FAILED", "FORBIDDEN"] as const)(
-  "a token that is refused with %s closes the client, and says so to whoever asks",
+  "a token that is rejected with %s closes the client, and says so to whoever asks",
   async (code) => {
     const gateway = await ScriptedConfigGateway.start();
     const client = testConfigClient(gateway.url, { token: "forged" });
@@ -60,7 +60,7 @@ test.each(["AUTH_FAILED", "FORBIDDEN"] as const)(
   },
 );
 
-test("a token that is refused for now is tried again when the gateway says", async () => {
+test("a token that is rejected for now is tried again when the gateway says", async () => {
   const gateway = await ScriptedConfigGateway.start();
   const client = testConfigClient(gateway.url, { token: "t" });
   const waits: (number | null)[] = [];
@@ -97,7 +97,7 @@ test("a token that is about to expire is replaced on the connection that there i
 });
 
 test.each([CLOSE_CODES.NOT_AUTHENTICATED, CLOSE_CODES.FORBIDDEN, CLOSE_CODES.PROTOCOL_ERROR])(
-  "the close code %i ends the client for good",
+  "the close code %i ends the client permanently",
   async (code) => {
     const gateway = await ScriptedConfigGateway.start();
     const client = testConfigClient(gateway.url);

@@ -47,7 +47,7 @@ test("with since everything after it comes, whether before the answer or after i
   expect(revisions(await take(subscription, 3))).toEqual([8, 9, 10]);
 });
 
-test("after a lost connection it goes on where it was, and nothing comes twice", async () => {
+test("after a lost connection it continues where it was, and nothing comes twice", async () => {
   const { gateway, client } = await start();
   const subscription = client.subscribe(TENANT);
   const first = await gateway.accept();
@@ -85,7 +85,7 @@ test("of a batch that a loss has cut in two each change comes once", async () =>
   expect(keys).toEqual(["a11", "b11", "c11", "a12"]);
 });
 
-test("one that has had no change goes on from where it began", async () => {
+test("one that has had no change continues from where it began", async () => {
   const { gateway, client } = await start();
   const subscription = client.subscribe(TENANT);
   const first = await gateway.accept();
@@ -197,7 +197,7 @@ test("two subscriptions to a scope are one to the gateway, and each gets every c
   expect(revisions(await take(second, 2))).toEqual([13, 14]);
 });
 
-test("one that wants older changes makes the gateway begin anew, and the other one hears nothing twice", async () => {
+test("one that wants older changes makes the gateway begin again, and the other one hears nothing twice", async () => {
   const { gateway, client } = await start();
   const first = client.subscribe(TENANT);
   const connection = await gateway.accept();
@@ -234,7 +234,7 @@ test("the newer of two wishes is met from the older one, which alone is told tha
   expect(revisions(await take(recent, 1))).toEqual([51]);
 });
 
-test("when nobody follows a scope any more the gateway is told, and one that comes later begins anew", async () => {
+test("when nobody follows a scope any more the gateway is told, and one that comes later begins again", async () => {
   const { gateway, client } = await start();
   const [first, second] = [client.subscribe(TENANT), client.subscribe(TENANT)];
   const connection = await gateway.accept();
@@ -301,7 +301,7 @@ test("what onUpdate throws ends the subscription, and is what it ended by", asyn
   await connection.next("config/unsubscribe");
 });
 
-test("a client that is closed ends its loops, one that is refused ends them with the reason", async () => {
+test("a client that is closed ends its loops, one that is rejected ends them with the reason", async () => {
   const { gateway, client } = await start();
   const subscription = client.subscribe(TENANT);
   const connection = await gateway.accept();

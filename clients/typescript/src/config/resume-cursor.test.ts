@@ -29,7 +29,7 @@ test("whatever connections are lost, every change after the first `since` comes 
   );
 });
 
-test("a quiet scope's cursor goes on with what the gateway says, and never back", () => {
+test("a quiet scope's cursor continues with what the gateway says, and never back", () => {
   const cursor = new ResumeCursor(3);
   cursor.reached(90);
   cursor.reached(50);

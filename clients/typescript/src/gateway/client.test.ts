@@ -39,7 +39,7 @@ test("a client says who it is when the gateway asks", async () => {
   expect(states).toEqual(["connecting", "authenticating", "open"]);
 });
 
-test("a token is got anew for every connection, before it", async () => {
+test("a token is fetched again for every connection, before it", async () => {
   const gateway = await ScriptedGateway.start();
   let count = 0;
   const client = testClient(gateway.url, { token: async () => `token-${++count}` });
@@ -96,7 +96,7 @@ test("a gateway that asks for a token that there is none of closes the client", 
   expect((await refused).cause).toMatchObject({ code: "UNAUTHENTICATED" });
 });
 
-test.each(["AUTH_FAILED", "FORBIDDEN"])("a token that is refused with %s closes the client", async (code) => {
+test.each(["AUTH_FAILED", "FORBIDDEN"])("a token that is rejected with %s closes the client", async (code) => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url, { token: "bad" });
   const refused = rejection(client.connect());
@@ -109,7 +109,7 @@ test.each(["AUTH_FAILED", "FORBIDDEN"])("a token that is refused with %s closes 
   expect(client.state).toBe("closed");
 });
 
-test("a token that is refused for now is tried again, not before the gateway said", async () => {
+test("a token that is rejected for now is tried again, not before the gateway said", async () => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url, { token: "good" });
   void client.connect();
@@ -243,9 +243,9 @@ test("a connection that falls silent is given up, one that has a heartbeat is ke
   connection.send({ type: "connected", clientId: TURN_ID, heartbeatIntervalMs: 300, ts: 0 });
   connection.authenticated();
   const start = performance.now();
-  for (let beats = 0; beats < 10; beats++) {
+  for (let heartbeats = 0; heartbeats < 10; heartbeats++) {
     await new Promise((resolve) => setTimeout(resolve, 50));
-    connection.send({ type: "heartbeat", ts: beats });
+    connection.send({ type: "heartbeat", ts: heartbeats });
   }
   const last = performance.now();
   expect(client.state).toBe("open");
@@ -316,7 +316,7 @@ test("a message that was on its way when the connection was lost fails, unless i
   expect((await listed).sessions).toEqual([]);
 });
 
-test("a turn is given a name of its own, so that it is sent again under the same name", async () => {
+test("a turn is given its own name, so that it is sent again under the same name", async () => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url);
   void client.connect();
@@ -365,7 +365,7 @@ test("a message that is not answered in time fails, and its late answer disturbs
   expect((await next).ts).toBe(2);
 });
 
-test("a client that is closed refuses every message, and opens again when it is told to", async () => {
+test("a client that is closed rejects every message, and opens again when it is told to", async () => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url);
   expect(await rejection(client.ping())).toBeInstanceOf(ClosedError);
@@ -397,7 +397,7 @@ test("a listener may close the client at any change of its state", async () => {
   }
 });
 
-test("a client that is refused for good can be opened again from the listener that hears of it", async () => {
+test("a client that is rejected permanently can be opened again from the listener that hears of it", async () => {
   const gateway = await ScriptedGateway.start();
   let token = "expired";
   const client = testClient(gateway.url, { token: () => token });
@@ -475,7 +475,7 @@ test("a client says at once that it has no gateway or no WebSocket to go by", ()
   expect(() => new DiminuendoClient({ url: "http://127.0.0.1" })).toThrow(/no global WebSocket/);
 });
 
-test("a refusal of the whole connection is thrown as what the gateway said", async () => {
+test("a rejection of the whole connection is thrown as what the gateway said", async () => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url);
   const refused = rejection(client.connect());

@@ -52,7 +52,7 @@ test("an answer to nothing, or to something that was answered before, is left al
   expect(await answer).toMatchObject({ ts: 1 });
 });
 
-test("a refusal is thrown with everything that the gateway said", async () => {
+test("a rejection is thrown with everything that the gateway said", async () => {
   const { pending, sent, connect } = calls();
   connect();
   const answer = rejection(pending.add("ping", {}));
@@ -189,7 +189,7 @@ function steerOf(bytes: number, character: string): Fields<"steer"> {
   return { sessionId, content: character.repeat(count) + "x".repeat(bytes - empty - count * width) };
 }
 
-test.each(["a", "ü", "語", "😀"])("a message as large as a frame may be leaves, one byte more is refused here (%s)", async (character) => {
+test.each(["a", "ü", "語", "😀"])("a message as large as a frame may be leaves, one byte more is rejected here (%s)", async (character) => {
   const { pending, sent, connect } = calls();
   connect();
   const fits = rejection(pending.add("steer", steerOf(LIMITS.frameBytes, character)));

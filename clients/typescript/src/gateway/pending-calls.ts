@@ -46,7 +46,7 @@ export class PendingCalls {
   #waiting: PendingCall[] = [];
   #send: ((json: string) => void) | null = null;
   #pacer = new Pacer();
-  /** Events for rooms have a rate limit of their own. */
+  /** Events for rooms have their own rate limit. */
   #triggerPacer = new Pacer();
   #pacing: ReturnType<typeof setTimeout> | undefined;
   #lastRef = 0;

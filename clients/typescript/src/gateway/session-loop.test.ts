@@ -19,7 +19,7 @@ test("a loop and a listener that begin after a turn has run get every event sinc
   expect(heard).toEqual([4]);
 });
 
-test("a loop goes on where the last one was left, and the cursor waits there, also beside another loop", async () => {
+test("a loop continues where the last one was left, and the cursor waits there, also beside another loop", async () => {
   const { connection, session } = await join({ afterSeq: 0 });
   const steady = session.events();
   connection.send(delta(1), delta(2), delta(3), delta(4));

@@ -34,7 +34,7 @@ test("what was sent before is dropped, and is news to no one", async () => {
   expect(raw).toEqual([6, 7]);
 });
 
-test("after a lost connection the session goes on from its last event, in the same life of the log", async () => {
+test("after a lost connection the session continues from its last event, in the same life of the log", async () => {
   const { gateway, connection, session } = await join({ afterSeq: 0 });
   const loop = session.events();
   connection.send(delta(1), delta(2));
@@ -47,7 +47,7 @@ test("after a lost connection the session goes on from its last event, in the sa
   expect(seqs(await read(loop, 2))).toEqual([3, 4]);
 });
 
-test("a replay that is cut off in the middle goes on where it was cut off, however often", async () => {
+test("a replay that is cut off in the middle continues where it was cut off, however often", async () => {
   const { gateway, connection, session } = await join({ afterSeq: 0 }, { lastSeq: 20 });
   const loop = session.events();
   let current = connection;
@@ -273,7 +273,7 @@ test("a session that is deleted ends", async () => {
   expect(connection.unread).toEqual([]);
 });
 
-test("a session that was deleted or taken away while nobody was connected ends by the gateway's refusal", async () => {
+test("a session that was deleted or taken away while nobody was connected ends by the gateway's rejection", async () => {
   const { gateway, connection, session } = await join({ afterSeq: 0 });
   const loop = session.events();
   const ended = new Promise<Error | null>((resolve) => session.on("ended", ({ error }) => resolve(error)));
@@ -284,7 +284,7 @@ test("a session that was deleted or taken away while nobody was connected ends b
   expect(await ended).toMatchObject({ code: "SESSION_NOT_FOUND" });
 });
 
-test("a refusal to rejoin that may pass is tried again, not before the gateway said", async () => {
+test("a rejection to rejoin that may pass is tried again, not before the gateway said", async () => {
   const { gateway, connection, session } = await join({ afterSeq: 0 });
   connection.drop();
   const next = await gateway.open();
@@ -296,7 +296,7 @@ test("a refusal to rejoin that may pass is tried again, not before the gateway s
   expect(seqs(await read(session.events(), 1))).toEqual([1]);
 });
 
-test("a replay that the gateway could not go on with is asked for again, from where it was", async () => {
+test("a replay that the gateway could not continue is asked for again, from where it was", async () => {
   const { connection, session } = await join({ afterSeq: 0 });
   const loop = session.events();
   connection.send(delta(1));
@@ -306,7 +306,7 @@ test("a replay that the gateway could not go on with is asked for again, from wh
   expect(seqs(await read(loop, 2))).toEqual([1, 2]);
 });
 
-test("a refusal of the first join is thrown, whatever it is", async () => {
+test("a rejection of the first join is thrown, whatever it is", async () => {
   const gateway = await ScriptedGateway.start();
   const client = testClient(gateway.url);
   void client.connect();
@@ -318,7 +318,7 @@ test("a refusal of the first join is thrown, whatever it is", async () => {
   }
 });
 
-test("a client that is closed ends its sessions in peace, one that is refused for good by the reason", async () => {
+test("a client that is closed ends its sessions without an error, one that is rejected permanently by the reason", async () => {
   const peaceful = await join();
   const ending = peaceful.session.events().next();
   peaceful.client.close();

@@ -23,7 +23,7 @@ test("a turn yields its own events from its start to its end, whoever else runs 
   }
 });
 
-test("a refused turn throws, and later turns are followed all the same", async () => {
+test("a rejected turn throws, and later turns are followed all the same", async () => {
   const { connection, session } = await join();
   const refused = rejection(session.runTurn("hello"));
   connection.refuse(await connection.next("run_turn"), "TURN_IN_PROGRESS");
@@ -35,7 +35,7 @@ test("a refused turn throws, and later turns are followed all the same", async (
   expect((await (await running).ended).seq).toBe(2);
 });
 
-test.each(["before the ack", "before its start", "in its middle"])("a turn whose connection is lost %s goes on", async (moment) => {
+test.each(["before the ack", "before its start", "in its middle"])("a turn whose connection is lost %s continues", async (moment) => {
   const { gateway, connection, session } = await join();
   const running = session.runTurn("hello");
   const message = await connection.next("run_turn");

@@ -38,7 +38,7 @@ async function take(stream: AsyncGenerator<StreamItem>, count: number): Promise<
   return taken;
 }
 
-test("a stream that is dropped goes on behind the last event, in the same log, each event once", async () => {
+test("a stream that is dropped continues behind the last event, in the same log, each event once", async () => {
   const { gateway, rest } = await given();
   const stream = rest.follow(SESSION_ID, { afterSeq: 0 });
   const begun = take(stream, 3);
@@ -58,7 +58,7 @@ test("a stream that is dropped goes on behind the last event, in the same log, e
   await stream.return();
 });
 
-test("a stream without a cursor that is dropped before its first event goes on from its snapshot", async () => {
+test("a stream without a cursor that is dropped before its first event continues from its snapshot", async () => {
   const { gateway, rest } = await given();
   const stream = rest.follow(SESSION_ID);
   const begun = take(stream, 1);
@@ -114,7 +114,7 @@ test("a gateway that shuts down is left alone for as long as it asks", async () 
   await stream.return();
 });
 
-test("a gateway that refuses a stream for now is left alone for as long as it asks", async () => {
+test("a gateway that rejects a stream for now is left alone for as long as it asks", async () => {
   const { gateway, rest } = await given();
   const heard = take(rest.follow(SESSION_ID, { afterSeq: 0 }), 1);
   (await gateway.next()).refuse("RATE_LIMITED", { retryAfterMs: 300 });
@@ -124,7 +124,7 @@ test("a gateway that refuses a stream for now is left alone for as long as it as
   expect(await heard).toEqual(["state_snapshot"]);
 });
 
-test("a stream ends with the session, and fails when it is refused or its log cannot be read", async () => {
+test("a stream ends with the session, and fails when it is rejected or its log cannot be read", async () => {
   const { gateway, rest } = await given();
   const deleted = all(rest.follow(SESSION_ID, { afterSeq: 0 }));
   (await begin(gateway, 0)).write(sse({ type: "session_deleted", sessionId: SESSION_ID } as never));
@@ -138,7 +138,7 @@ test("a stream ends with the session, and fails when it is refused or its log ca
   expect(gateway.unread).toHaveLength(0);
 });
 
-test("a gateway that cannot take it now is asked again; whoever leaves the loop or aborts lets go of the connection", async () => {
+test("a gateway that cannot take it now is asked again; whoever leaves the loop or aborts releases the connection", async () => {
   const { gateway, rest } = await given();
   const stop = new AbortController();
   const followed = rejection(all(rest.follow(SESSION_ID, {}, { signal: stop.signal })));

@@ -20,7 +20,7 @@ export interface FollowJournalInput {
    * entry, or its `sequence` and `id`, the gateway notices if the journal was restored from a backup since.
    */
   readonly after?: number | Pick<JournalEntry, "sequence" | "id">;
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   readonly type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   readonly subject?: string;

@@ -96,7 +96,7 @@ test("nothing is asked for before somebody waits, and one page is asked for once
   expect(gateway.unread).toHaveLength(0);
 });
 
-test("a refusal says everything that the gateway said", async () => {
+test("a rejection says everything that the gateway said", async () => {
   const { gateway, rest } = await given();
   const refused = rejection(rest.sessions.create({ body: { agentType: "?" } }));
   (await gateway.next()).refuse("INVALID_MESSAGE", { details: [{ path: "/body/agentType", message: "is odd" }] });
@@ -104,7 +104,7 @@ test("a refusal says everything that the gateway said", async () => {
   expect(error).toBeInstanceOf(RestError);
   expect(error).toMatchObject({
     code: "INVALID_MESSAGE",
-    message: "refused with INVALID_MESSAGE",
+    message: "rejected with INVALID_MESSAGE",
     status: 400,
     requestId: "req-1",
     retryable: false,
@@ -130,7 +130,7 @@ test("a POST whose answer was lost is made again under the same key, which the c
   expect(third.headers["idempotency-key"]).not.toBe(first.headers["idempotency-key"]);
 });
 
-test("a POST that comes again while its first attempt is still being handled waits for that one's answer", async () => {
+test("a POST that is retried while its first attempt is still being handled waits for that one's answer", async () => {
   const { gateway, rest } = await given();
   const created = rest.sessions.create({ body: { agentType: "echo" } });
   (await gateway.next()).drop();
@@ -271,7 +271,7 @@ test.each([".", "..", ""])("%j cannot be a segment of a path", async (deviceId) 
   expect(await rejection(rest.me.readDevice({ deviceId }))).toBeInstanceOf(TypeError);
 });
 
-test("what is no URL of a gateway is refused at once", () => {
+test("what is no URL of a gateway is rejected at once", () => {
   for (const url of ["ws://gateway.example", "ftp://x", "gateway"]) expect(() => new RestClient({ url })).toThrow(TypeError);
 });
 

@@ -46,7 +46,7 @@ test("an error goes to one of those that wait, the others end", async () => {
   expect(await second).toEqual({ done: true, value: undefined });
 });
 
-test("leaving a loop lets go of what it has not read", async () => {
+test("leaving a loop releases what it has not read", async () => {
   let left = 0;
   const queue = new EventQueue<number>(() => left++);
   queue.push(1);

@@ -26,7 +26,7 @@ test.each([
   expect(reconnectDelay(lost(code), 0, limits, 1)).toBe(delay);
 });
 
-test("a close code that means to come back at once does so only once in a row", () => {
+test("a close code that means to reconnect at once does so only once in a row", () => {
   const delays = [0, 1, 2, 3].map((attempt) => reconnectDelay(lost(CLOSE_CODES.SHUTDOWN), attempt, limits, 1));
   expect(delays).toEqual([0, 100, 200, 400]);
 });

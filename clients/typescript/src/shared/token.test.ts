@@ -39,7 +39,7 @@ test("a connection authenticates again by a fresh token half a minute before the
   expect(used).toHaveLength(2);
 });
 
-test("a fresh token that cannot be got, or is refused, is asked for again while there is time, and not for ever", async () => {
+test("a fresh token that cannot be got, or is rejected, is asked for again while there is time, and not for ever", async () => {
   let asked = 0;
   const first = tokenFor({ exp: inSeconds(100) });
   const renewal = new TokenRenewal(

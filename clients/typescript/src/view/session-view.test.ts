@@ -174,7 +174,7 @@ test("a view that begins with a running turn knows its text and requests, and it
   expect(prepend(advance(joined, more), log)).toEqual({ ...whole, epoch: "first", status: "running" });
 });
 
-test("a view goes on after a reconnect, and begins again where it misses events or the log was replaced", () => {
+test("a view continues after a reconnect, and begins again where it misses events or the log was replaced", () => {
   const log = logOf(STARTED, { type: "text_delta", text: "One" }, DONE);
   const view = advance(advance(EMPTY_VIEW, [snapshotOf({ replayFrom: 1 })]), log);
   const more = logAfter(log, { ...STARTED, turnId: "turn-2" });
@@ -195,7 +195,7 @@ test("replayed events give the view of those who saw them live", () => {
   expect(advance(EMPTY_VIEW, [snapshot, ...log])).toEqual(live);
 });
 
-test("earlier events are refused if some between them and the view are missing", () => {
+test("earlier events are rejected if some between them and the view are missing", () => {
   const log: DurableEvent[] = logOf(STARTED, { type: "text_delta", text: "One" }, { type: "text_delta", text: "Two" }, DONE);
   const view = advance(EMPTY_VIEW, log.slice(3));
   expect(() => prepend(view, log.slice(0, 2))).toThrow(new RangeError("The events from 3 to 3 are missing. Read them, too."));
@@ -242,7 +242,7 @@ test("a view that begins with a snapshot has the settings that the agent reporte
   expect(advance(EMPTY_VIEW, [snapshotOf({})])).toMatchObject({ settings: null, commands: null });
 });
 
-test("turns that were taken back are gone, and restored files are among the changed ones", () => {
+test("turns that were rewound are gone, and restored files are among the changed ones", () => {
   const view = viewOf(
     { ...STARTED, turnId: "turn-1" },
     { ...DONE, turnId: "turn-1" },

@@ -68,7 +68,7 @@ export interface SessionView {
   readonly requests: readonly PendingRequest[];
   /** Turns that wait for other turns to end, in the order in which they will run. */
   readonly queue: readonly QueuedTurn[];
-  /** The latest plan, of the turn `turnId`; null if the agent has made none since turns were taken back. */
+  /** The latest plan, of the turn `turnId`; null if the agent has made none since turns were rewound. */
   readonly plan: PlanUpdated | null;
   /** Changed files, in the order of their first change. */
   readonly files: readonly ChangedFile[];
@@ -79,7 +79,7 @@ export interface SessionView {
   /** Total usage of all turns up to event `usageSeq`. Failed turns are not included. */
   readonly usage: SessionUsage;
   readonly usageSeq: number;
-  /** Turns that started after this event and before the view were taken back; null if there are none. `prepend` omits them. */
+  /** Turns that started after this event and before the view were rewound; null if there are none. `prepend` omits them. */
   readonly rewoundTo: number | null;
 }
 

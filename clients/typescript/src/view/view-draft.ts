@@ -151,7 +151,7 @@ export class ViewDraft {
     this.#hasNewRequests = true;
   }
 
-  /** Returns the usage of all turns, including those that were taken back. */
+  /** Returns the usage of all turns, including those that were rewound. */
   #usageWith(spent: SessionUsage, later: SessionView): SessionUsage {
     return this.#view.rewoundTo === null ? usageOf(this.#allTurns) : addUsage(spent, later.usage);
   }

@@ -300,7 +300,7 @@ export class SerializerWriter {
     return typeOf(asStored(withoutDocs(schema), this.#stored), "", "readonly ");
   }
 
-  /** Returns true for types that get a function of their own. All others are serialized inline. */
+  /** Returns true for types that get their own function. All others are serialized inline. */
   #hasFunction(name: string): boolean {
     const schema = this.#schema(name);
     if (schema.properties !== undefined || narrowed(this.#protocol, schema) !== undefined) return true;

@@ -7,7 +7,7 @@ import { isLong } from "./types.ts";
 export const DEFINITIONS = "spec://protocol/";
 export const PLAIN_DEFINITIONS = "spec://plain/";
 
-/** A schema in Ajv's dialect, which has keywords of its own. */
+/** A schema in Ajv's dialect, which has its own keywords. */
 type AjvSchema = Record<string, unknown>;
 
 interface Options {

@@ -152,7 +152,7 @@ model Said {
   at: utcDateTime;
 }
 
-/** A message was refused. */
+/** A message was rejected. */
 @event
 @chapter("Door")
 model Refused {

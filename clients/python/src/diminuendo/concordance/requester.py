@@ -55,7 +55,7 @@ class NodeRequester:
                 request.method, url, params=request.query, headers=self._headers(), timeout=self._timeout
             ) as response:
                 if response.status_code not in request.statuses:
-                    raise _refusal(address, response, await response.aread())
+                    raise _rejection(address, response, await response.aread())
                 async for piece in response.aiter_bytes():
                     yield piece
         except httpx.TransportError as error:
@@ -80,14 +80,14 @@ class NodeRequester:
         except httpx.TransportError as error:
             raise AnswerLostError(f"The response of {address} was lost: {_text_of(error)}.") from error
         if response.status_code not in request.statuses:
-            raise _refusal(address, response, response.content)
+            raise _rejection(address, response, response.content)
         try:
             return Answer(response.status_code, json_of(response.status_code, response.content), response.headers)
         except ValueError as error:
             raise AnswerLostError(f"{address} responded with a body that is not JSON.") from error
 
 
-def _refusal(address: str, response: httpx.Response, body: bytes) -> ConcordanceError | ConcordanceConnectionError:
+def _rejection(address: str, response: httpx.Response, body: bytes) -> ConcordanceError | ConcordanceConnectionError:
     try:
         error = error_of_body(json.loads(body))
     except ValueError:

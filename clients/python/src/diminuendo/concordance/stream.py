@@ -109,7 +109,7 @@ class StreamConnection:
     def socket_closed(self, code: int, reason: str) -> None:
         self._end(AnswerLostError(f"The connection to {self._address} was lost ({code}{f': {reason}' if reason else ''})."))
 
-    def socket_refused(self, problem: str, response: Response | None) -> None:
+    def socket_rejected(self, problem: str, response: Response | None) -> None:
         refusal = None if response is None else error_of_body(read_rpc_message(bytes(response.body or b"")))
         self._end(refusal or ConcordanceConnectionError(f"{self._address} cannot be reached: {problem}."))
 

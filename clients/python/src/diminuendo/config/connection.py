@@ -141,7 +141,7 @@ class ConfigConnection:
             message = f"The gateway cannot be reached ({code})."
         self._lose(ConnectionError(message), reconnect_after(code))
 
-    def socket_refused(self, problem: str, response: Response | None) -> None:
+    def socket_rejected(self, problem: str, response: Response | None) -> None:
         self._lose(ConnectionError(f"The gateway cannot be reached: {problem}."), "soon")
 
     async def _begin(self) -> None:

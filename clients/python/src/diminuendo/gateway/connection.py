@@ -116,8 +116,8 @@ class Connection:
             message = f"The gateway cannot be reached ({code})."
         self._lose(meant or ConnectionError(message), reconnect, self._shutdown_delay)
 
-    def socket_refused(self, problem: str, response: Response | None) -> None:
-        error = _refusal(response)
+    def socket_rejected(self, problem: str, response: Response | None) -> None:
+        error = _rejection(response)
         if error is None:
             self._lose(ConnectionError(f"The gateway cannot be reached: {problem}."), "soon")
         else:
@@ -135,7 +135,7 @@ class Connection:
             self._silence = event["heartbeatIntervalMs"] / 1000 + self._options.silence_grace
         elif kind == "error":
             if not self._is_open:
-                self._refused(GatewayError(event))
+                self._rejected(GatewayError(event))
             elif event.get("ref") is None:
                 self._close_error = GatewayError(event)
         elif kind == "server_shutdown":
@@ -160,7 +160,7 @@ class Connection:
             self._listen(self._silence)
         self._owner.opened()
 
-    def _refused(self, error: GatewayError) -> None:
+    def _rejected(self, error: GatewayError) -> None:
         self._lose(error, "soon" if error.retryable else "never", error.retry_after or 0.0)
 
     def _mismatch(self, supported_versions: list[int]) -> None:
@@ -193,7 +193,7 @@ def _parse(data: str | bytes) -> Mapping[str, Any] | None:
     return event if isinstance(event, dict) else None
 
 
-def _refusal(response: Response | None) -> GatewayError | None:
+def _rejection(response: Response | None) -> GatewayError | None:
     """Reads the error with which the gateway rejected the upgrade; None if the response is not from the gateway."""
     if response is None:
         return None

@@ -43,7 +43,7 @@ class PendingCalls:
         self._send: Callable[[str], None] | None = None
         self._pacer = Pacer()
         self._trigger_pacer = Pacer()
-        """Events for rooms have a rate limit of their own."""
+        """Events for rooms have their own rate limit."""
         self._pacing: asyncio.TimerHandle | None = None
         self._last_ref = 0
         self._is_ending = False

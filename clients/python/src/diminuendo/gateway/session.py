@@ -213,7 +213,7 @@ class JoinedSession:
             self._stream.notify(notice)
         if _is_broken_replay(event):
             self.disconnected()
-            self._refused(GatewayError(event))
+            self._rejected(GatewayError(event))
         return True
 
     def end(self, error: Exception | None) -> None:
@@ -291,7 +291,7 @@ class JoinedSession:
         def settled(answer: asyncio.Future[Any]) -> None:
             error = None if answer.cancelled() else answer.exception()
             if isinstance(error, Exception) and attempt == self._attempt:
-                self._refused(error)
+                self._rejected(error)
 
         fields = {"sessionId": self.id, "afterSeq": self._received, "epoch": self._snapshot["epoch"]}
         self._client.send("join_session", fields, is_repeatable=False, is_urgent=True, on_reply=follow).add_done_callback(settled)
@@ -309,7 +309,7 @@ class JoinedSession:
         self._log.replace({"type": "reset", "snapshot": snapshot})
         self._stream.emit()
 
-    def _refused(self, error: Exception) -> None:
+    def _rejected(self, error: Exception) -> None:
         # The session is rejoined on the next connection. Closing the client ends its sessions.
         if isinstance(error, ConnectionLostError | ClosedError):
             return

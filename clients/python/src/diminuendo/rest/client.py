@@ -67,7 +67,7 @@ class RestClient(GatewayOperations):
 
         - after: The last entry that you have, or only its `sequence`; 0 starts with the oldest entry. By default, only new entries
           follow. With the entry, the gateway notices if the journal was restored from a backup since.
-        - type: Beginnings of types, separated by commas, for example `session.,turn.failed`.
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
         - subject: Path of a resource, for example `sessions/{sessionId}`.
         - actor: Originator of the entries, for example `user:{userId}`.
 

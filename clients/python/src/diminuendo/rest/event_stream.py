@@ -31,7 +31,7 @@ class StreamOpener(Protocol):
 
     async def authorized(self, headers: Mapping[str, Any] | None) -> dict[str, str]: ...
 
-    def refusal_of(self, response: httpx.Response, body: bytes) -> RestError: ...
+    def rejection_of(self, response: httpx.Response, body: bytes) -> RestError: ...
 
     def open(
         self,
@@ -105,7 +105,7 @@ class EventStream:
                             self._opener.open(self._method, self._url, self._query, headers, timeout)
                         )
                     if not (response.is_success and response.headers.get("content-type", "").startswith(MEDIA_TYPE)):
-                        raise self._opener.refusal_of(response, await response.aread())
+                        raise self._opener.rejection_of(response, await response.aread())
                     async for event in self._read(response):
                         yield event
             except (httpx.TransportError, TimeoutError):

@@ -94,7 +94,7 @@ class RestRequester:
         try:
             async with self.open(request.method, self._url_of(request), request.query, headers) as response:
                 if response.status_code not in request.statuses or is_foreign_page(response):
-                    raise self.refusal_of(response, await response.aread())
+                    raise self.rejection_of(response, await response.aread())
                 async for piece in response.aiter_bytes():
                     yield piece
         except httpx.TransportError as error:
@@ -131,7 +131,7 @@ class RestRequester:
         given = {name: str(value) for name, value in (headers or {}).items()}
         return given if self._token is None else {**given, "authorization": bearer_of(self._token)}
 
-    def refusal_of(self, response: httpx.Response, body: bytes) -> RestError:
+    def rejection_of(self, response: httpx.Response, body: bytes) -> RestError:
         """Reads the error from a response."""
         if response.status_code == httpx.codes.UNAUTHORIZED:
             # Get a new token for the next request.
@@ -159,7 +159,7 @@ class RestRequester:
         )
         response = await self._send(built, stream=False)
         if response.status_code not in request.statuses:
-            raise self.refusal_of(response, response.content)
+            raise self.rejection_of(response, response.content)
         return Answer(response.status_code, body_of(response), response.headers)
 
     async def _send(self, request: httpx.Request, *, stream: bool) -> httpx.Response:

@@ -80,7 +80,7 @@ export const randomLog: fc.Arbitrary<DurableEvent[]> = fc
     return logOf(...bodies.slice(0, Math.max(1, bodies.length - cut)));
   });
 
-/** A log in which users take turns back, restore files, and continue. Its costs have one currency, since totals only include the first. */
+/** A log in which users rewind turns, restore files, and continue. Its costs have one currency, since totals only include the first. */
 export const rewoundLog: fc.Arbitrary<DurableEvent[]> = fc
   .array(fc.tuple(randomLog, fc.nat()), { minLength: 2, maxLength: 3 })
   .map((parts) => {
