@@ -32,7 +32,7 @@ export class ScriptedRequest {
 
   refuse(code: ErrorCode, fields: Partial<ProblemDetails> = {}, headers: Record<string, string> = {}): void {
     const { status } = ERROR_CODES[code];
-    const problem = { type: "about:blank", title: "Refused", status, code, detail: `rejected with ${code}`, instance: "req-1", ...fields };
+    const problem = { type: "about:blank", title: "Rejected", status, code, detail: `rejected with ${code}`, instance: "req-1", ...fields };
     this.answer(status, problem, { "content-type": "application/problem+json", ...headers });
   }
 

@@ -57,7 +57,7 @@ test("a slow node is promoted only after a short round", () => {
     lab.inFlight = [];
     lab.now += 200;
     lab.propose("a", `more ${late}`);
-    lab.inFlight = [...mail, ...lab.inFlight];
+    lab.inFlight = [...messages, ...lab.inFlight];
     const held: typeof messages = [];
     lab.deliver((message) => {
       if (message.from === "d") held.push(message);

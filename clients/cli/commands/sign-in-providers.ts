@@ -16,7 +16,7 @@ export async function list(line: CommandLine): Promise<ExitCode> {
     [name, company, issuer, role].map((text) => oneLine(text, TEXT_LENGTH)),
   );
   if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No sign-in providers. Set one up with: diminuendo sign-in-providers set\n");
+  else if (found.length === 0) process.stderr.write("No single sign-on providers. Set one up with: diminuendo sign-in-providers set\n");
   else print(columns([["NAME", "COMPANY", "ISSUER", "ROLE"], ...rows], process.stdout.columns));
   return EXIT.done;
 }
@@ -49,6 +49,6 @@ export async function deleteProvider(line: CommandLine): Promise<ExitCode> {
   const name = line.argument(0);
   await restClient(line).signInProviders.delete({ name });
   if (line.has("json")) printJson({ name, deleted: true });
-  else process.stderr.write("Deleted the sign-in provider. Whoever signed in there is signed out.\n");
+  else process.stderr.write("Deleted the single sign-on provider. Whoever signed in there is signed out.\n");
   return EXIT.done;
 }

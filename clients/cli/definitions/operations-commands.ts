@@ -99,7 +99,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     name: "operator domains confirm",
     about: "confirm that an email domain belongs to a tenant",
     example: "diminuendo operator domains confirm acme.example --tenant main",
-    details: `${ON_HOST} The tenant's own sign-in provider can create accounts only for addresses of its domains.`,
+    details: `${ON_HOST} The tenant's single sign-on provider can create accounts only for addresses of its domains.`,
     arguments: [{ name: "DOMAIN" }],
     options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
   },
