@@ -164,9 +164,9 @@ export const LIMITS = {
   roomAgentInterval: 1000,
   /** Time after which the turn of an agent in a room is stopped. In ms. */
   roomAgentTurn: 600000,
-  /** Maximum number of roles of a tenant's own. In roles. */
+  /** Maximum number of custom roles of a tenant. In roles. */
   ownRoles: 100,
-  /** Maximum number of members with spending limits of their own. In members. */
+  /** Maximum number of members with individual spending limits. In members. */
   memberLimits: 1000,
   /** Maximum number of entries in an exported or imported archive, and of the folders that an import creates. In entries. */
   archiveEntries: 500000,

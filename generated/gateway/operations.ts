@@ -212,7 +212,7 @@ export interface AuditListInput {
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   cursor?: Cursor;
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   subject?: string;
@@ -235,7 +235,7 @@ export interface AuditListInput {
 export type AuditListResult = { status: 200; body: AuditPage } | { status: 200; contentType: "text/event-stream"; body: ByteStream };
 
 export interface AuditExportInput {
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   subject?: string;
@@ -258,7 +258,7 @@ export interface JournalListInput {
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   cursor?: Cursor;
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   subject?: string;
@@ -2267,8 +2267,8 @@ export interface SessionsOperations<Call> {
   readonly answer: (input: SessionsAnswerInput, call: Call) => Promise<SessionsAnswerResult>;
 
   /**
-   * Takes back a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
-   * what was taken back. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
+   * Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
+   * the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
    * such turn.
    */
   readonly rewind: (input: SessionsRewindInput, call: Call) => Promise<SessionsRewindResult>;
@@ -2621,13 +2621,13 @@ export interface RolesOperations<Call> {
   readonly read: (input: RolesReadInput, call: Call) => Promise<RolesReadResult>;
 
   /**
-   * Creates or replaces a role of the tenant's own. Its members have the new permissions at once, also on open connections. Nobody can
+   * Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
    * grant a permission that they lack, or change a role with such a permission. Fails with `CONFLICT` for a predefined role, and beyond
    * `ownRoles`.
    */
   readonly write: (input: RolesWriteInput, call: Call) => Promise<RolesWriteResult>;
 
-  /** Deletes a role of the tenant's own. Fails with `CONFLICT` if a member has it, and for a predefined role. */
+  /** Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role. */
   readonly delete: (input: RolesDeleteInput, call: Call) => Promise<RolesDeleteResult>;
 }
 
@@ -2751,7 +2751,7 @@ export interface InvitationsOperations<Call> {
   readonly list: (input: InvitationsListInput, call: Call) => Promise<InvitationsListResult>;
 
   /**
-   * Invites somebody. Mails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
    * stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
    */
   readonly create: (input: InvitationsCreateInput, call: Call) => Promise<InvitationsCreateResult>;
@@ -2831,7 +2831,7 @@ export interface TenantsOperations<Call> {
   /** Returns a tenant. Its `ETag` changes with its name, note and state. */
   readonly read: (input: TenantsReadInput, call: Call) => Promise<TenantsReadResult>;
 
-  /** Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge. */
+  /** Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started. */
   readonly update: (input: TenantsUpdateInput, call: Call) => Promise<TenantsUpdateResult>;
 
   /**
@@ -2842,21 +2842,21 @@ export interface TenantsOperations<Call> {
 
   /**
    * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
-   * queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+   * queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
    */
   readonly suspend: (input: TenantsSuspendInput, call: Call) => Promise<TenantsSuspendResult>;
 
-  /** Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge. */
+  /** Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` once a purge has started. */
   readonly resume: (input: TenantsResumeInput, call: Call) => Promise<TenantsResumeResult>;
 
   /**
-   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
    * purge.
    */
   readonly archive: (input: TenantsArchiveInput, call: Call) => Promise<TenantsArchiveResult>;
 
   /**
-   * Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+   * Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is `purged`. Fails
    * with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
    * the caller's token.
    */

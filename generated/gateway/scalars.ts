@@ -8,7 +8,7 @@ export const SCALARS = {
   AgentType: { pattern: "^[a-z0-9][a-z0-9._-]*$", minLength: 1, maxLength: 64 },
   /** ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it. */
   ApiKeyId: { pattern: "^[a-z0-9]{8}$" },
-  /** Name of an API key, which tells people what it is for. */
+  /** Name of an API key, which describes its purpose. */
   ApiKeyName: { minLength: 1, maxLength: 200 },
   /** ID of an automation, assigned by the gateway. */
   AutomationId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
@@ -58,7 +58,7 @@ export const SCALARS = {
   EmailAddress: { pattern: "^[^@\\s]+@[^@\\s]+$", maxLength: 320 },
   /** Name of a key that encrypts secrets. */
   EncryptionKeyId: { minLength: 1, maxLength: 64 },
-  /** Beginning of types of entries, for example `turn.failed`, or `session.` for everything that happens to sessions. */
+  /** Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions. */
   EntryTypePrefix: { pattern: "^[a-z][a-z0-9_.]{0,99}$" },
   /** Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch. */
   Epoch: { minLength: 1, maxLength: 64 },
@@ -131,7 +131,7 @@ export const SCALARS = {
    * members send events of any name to it without joining. It stores the last 100.
    */
   RoomAddress: { pattern: "^([a-z0-9._-]*|inbox:.+)$", minLength: 1, maxLength: 261 },
-  /** Text that tells people what a room or an event is for. */
+  /** Description of the purpose of a room or an event. */
   RoomDescription: { maxLength: 2000 },
   /** Name of an event in a room, or `*` for any. */
   RoomEventFilter: { pattern: "^(\\*|[A-Za-z0-9._:/-]*)$", minLength: 1, maxLength: 64 },
@@ -142,7 +142,7 @@ export const SCALARS = {
   /** Display name of a room. */
   RoomName: { minLength: 1, maxLength: 200 },
   /**
-   * Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+   * Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
    * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
    */
   SearchQuery: { minLength: 1, maxLength: 256 },
@@ -181,7 +181,7 @@ export const SCALARS = {
   Uuid: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** ID of a delivery, assigned by the gateway. */
   WebhookDeliveryId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
-  /** Text that tells people what a webhook is for. */
+  /** Description of the purpose of a webhook. */
   WebhookDescription: { minLength: 1, maxLength: 500 },
   /** ID of a webhook, assigned by the gateway. */
   WebhookId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },

@@ -61,7 +61,7 @@ export interface AcpAgent {
    */
   default?: boolean;
   /**
-   * Whether a running turn goes on when the gateway is killed or replaced. The agent then runs in a process of its own,
+   * Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,
    * the agent host, and the next gateway continues with it.
    */
   outlivesGateway?: boolean;
@@ -207,7 +207,7 @@ export interface AcpUpdateMeta {
 
 /** Hours of the day in which runs may start. */
 export interface ActiveHours {
-  /** Beginning. */
+  /** Start time. */
   from: TimeOfDay;
   /** End. If it is not after `from`, it is on the next day. */
   to: TimeOfDay;
@@ -318,7 +318,7 @@ export interface AgentPricing {
   /** Credits for 1,000 output tokens. */
   outputTokens?: Decimal;
   /**
-   * Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their beginnings; the
+   * Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their prefixes; the
    * longest that matches is used. Tokens of other models have the agent's price.
    */
   models?: Record<string, TokenPricing>;
@@ -379,7 +379,7 @@ export interface AgentStep {
    * agent, or with the comment of a person who has approved something.
    */
   prompt: PromptTemplate;
-  /** Earlier step whose session continues, with its agent and files. By default, the step has a session of its own. */
+  /** Earlier step whose session continues, with its agent and files. By default, the step has its own session. */
   continues?: StepName;
 }
 
@@ -440,7 +440,7 @@ export interface ApiKey {
 /** ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it. */
 export type ApiKeyId = string;
 
-/** Name of an API key, which tells people what it is for. */
+/** Name of an API key, which describes its purpose. */
 export type ApiKeyName = string;
 
 /** A page of API keys, newest first. */
@@ -540,7 +540,7 @@ export interface Archive {
   automations?: ArchivedAutomation[];
   /** Configuration of the tenant, of projects and of sessions. */
   settings?: ArchivedSetting[];
-  /** Roles of the tenant's own. */
+  /** Custom roles. */
   roles?: ArchivedRole[];
   /** Definitions of rooms. */
   rooms?: ArchivedRoom[];
@@ -639,7 +639,7 @@ export interface ArchivedMember {
   role: RoleName;
 }
 
-/** A role of the tenant's own in an archive. */
+/** A custom role in an archive. */
 export interface ArchivedRole {
   name: RoleName;
   /** Purpose of the role. */
@@ -854,7 +854,7 @@ export interface AutomationPatch {
   /** All steps of a workflow. They replace the prompt. */
   steps?: AutomationSteps;
   session?: AutomationSession;
-  /** All triggers. Intervals start anew. */
+  /** All triggers. Intervals restart. */
   triggers?: AutomationTriggers;
   /** Secret of the webhook trigger. */
   webhookSecret?: WebhookSecret;
@@ -925,7 +925,7 @@ export type Base64 = string;
 export interface Budget {
   /** Limits for the tenant as a whole. */
   tenant?: SpendingLimits;
-  /** Limits for each member who has none of their own. */
+  /** Default limits for members without individual ones. */
   eachMember?: SpendingLimits;
   /** Limits for certain members, by user ID. At most `memberLimits`. */
   members?: Record<string, SpendingLimits>;
@@ -1581,7 +1581,7 @@ export interface EnsembleAgent {
    */
   default?: boolean;
   /**
-   * Whether a running turn goes on when the gateway is killed or replaced. The agent then runs in a process of its own,
+   * Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,
    * the agent host, and the next gateway continues with it.
    */
   outlivesGateway?: boolean;
@@ -1629,10 +1629,10 @@ export type EntryOrder = "newest" | "oldest";
 /** Position of an entry in its tenant's journal. Starts at 1, increases by exactly 1 and is never reused. */
 export type EntrySequence = number;
 
-/** Beginning of types of entries, for example `turn.failed`, or `session.` for everything that happens to sessions. */
+/** Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions. */
 export type EntryTypePrefix = string;
 
-/** Beginnings of the types of entries that a webhook receives. */
+/** Prefixes of the types of entries that a webhook receives. */
 export type EntryTypePrefixes = EntryTypePrefix[];
 
 /** Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch. */
@@ -1693,7 +1693,7 @@ export interface EventPage {
  */
 export interface EventTrigger {
   type: "event";
-  /** Beginnings of the types of entries. */
+  /** Prefixes of the types of entries. */
   types: EntryTypePrefix[];
 }
 
@@ -2458,7 +2458,7 @@ export interface HostOutcome {
 
 /**
  * In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and
- * the next after each of its beats.
+ * the next after each of its heartbeats.
  */
 export interface HostPermit {
   type: "permit";
@@ -2530,7 +2530,7 @@ export interface Identity {
   tenantId: TenantId;
   /** Predefined role. */
   role: Role;
-  /** Role of the tenant's own, as in `Member`. */
+  /** Custom role, as in `Member`. */
   customRole?: RoleName;
   /** Permissions that the role grants. For an API key, those that the key was given, too. */
   permissions: Permission[];
@@ -2715,7 +2715,7 @@ export interface Integration {
   projectId?: ProjectId;
   /**
    * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
-   * such people are refused.
+   * such people are rejected.
    */
   strangers?: UserId;
   /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. */
@@ -2748,8 +2748,8 @@ export interface IntegrationPage {
 export type IntegrationSecret = string;
 
 /**
- * Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their beginning
- * instead, every day anew.
+ * Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start
+ * instead, on each day.
  */
 export interface IntervalTrigger {
   type: "interval";
@@ -2816,7 +2816,7 @@ export interface InvitationWithToken {
   token: string;
   /** Address of the page that accepts the invitation. */
   link: string;
-  /** Whether the mail server of the gateway has taken a mail with the link to `email`. If not, pass the link on to the invited person. */
+  /** Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
   mailed: boolean;
 }
 
@@ -3023,7 +3023,7 @@ export interface JournalData {
     requestId: RequestId;
     kind?: ToolKind;
   };
-  /** A permission was granted or refused. */
+  /** A permission was granted or rejected. */
   "permission.answered": {
     turnId: TurnId;
     requestId: RequestId;
@@ -3055,7 +3055,7 @@ export interface JournalData {
     /** Whether the password was right, and the code was not. */
     secondFactor: boolean;
   };
-  /** The member's password was changed, or replaced by a link in a mail. */
+  /** The member's password was changed, or replaced by a link in an email. */
   "member.password_changed": {
   };
   /** A passkey was added to the member's account. */
@@ -3089,7 +3089,7 @@ export interface JournalData {
   /** An API key was deleted. */
   "api_key.deleted": {
   };
-  /** A role of the tenant's own was created. */
+  /** A custom role was created. */
   "role.created": {
   };
   /** A role was changed. */
@@ -3290,7 +3290,7 @@ export interface JournalData {
   /** An import has failed because its file cannot be read, or because its caller has lost a permission. */
   "import.failed": {
   };
-  /** A job has failed for good, although the gateway has tried it again. */
+  /** A job has failed permanently, although the gateway has tried it again. */
   "job.dead": JobEntryData;
   /** A job was cancelled by a user. */
   "job.cancelled": JobEntryData;
@@ -3444,7 +3444,7 @@ export interface ListSessions {
 /**
  * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
  * Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
- * An API key, or a member with a role of the tenant's own, must have all permissions of the role that is assigned, and of the member
+ * An API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member
  * who is changed or removed.
  */
 export interface ManageMembers {
@@ -3457,7 +3457,7 @@ export interface ManageMembers {
   userId?: UserId;
   /** Role to assign. `add` and `set_role` require either `role` or `customRole`. */
   role?: Role;
-  /** Role of the tenant's own to assign, in place of `role`. The caller must have all of its permissions. */
+  /** Custom role to assign, in place of `role`. The caller must have all of its permissions. */
   customRole?: RoleName;
 }
 
@@ -3502,7 +3502,7 @@ export interface Member {
   /** Predefined role. */
   role: Role;
   /**
-   * Role of the tenant's own, which decides the permissions. `role` is then the most privileged predefined role that grants nothing beyond
+   * Custom role, which decides the permissions. `role` is then the most privileged predefined role that grants nothing beyond
    * it, or `viewer`. Absent for a predefined role.
    */
   customRole?: RoleName;
@@ -3594,7 +3594,7 @@ export interface NewAutomation {
   projectId?: ProjectId;
   /** Prompt of each run. Required unless there are `steps`. */
   prompt?: PromptTemplate;
-  /** Steps of a workflow, in place of `prompt`. They have sessions of their own for each run, whatever `session` is. */
+  /** Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is. */
   steps?: AutomationSteps;
   session?: AutomationSession;
   triggers?: AutomationTriggers;
@@ -3704,7 +3704,7 @@ export interface NewIntegration {
   projectId?: ProjectId;
   /**
    * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
-   * such people are refused.
+   * such people are rejected.
    */
   strangers?: UserId;
   /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. */
@@ -3869,7 +3869,7 @@ export interface NotificationChannels {
   request?: NotificationChannel[];
   /** A turn of the person ended while nobody had the session open. */
   turnEnded?: NotificationChannel[];
-  /** A job failed for good. */
+  /** A job failed permanently. */
   jobDead?: NotificationChannel[];
   /** A webhook was disabled. */
   webhookDisabled?: NotificationChannel[];
@@ -4074,7 +4074,7 @@ export interface PodiumAgent {
    */
   default?: boolean;
   /**
-   * Whether a running turn goes on when the gateway is killed or replaced. The agent then runs in a process of its own,
+   * Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,
    * the agent host, and the next gateway continues with it.
    */
   outlivesGateway?: boolean;
@@ -4323,9 +4323,9 @@ export interface QueuedTurnPatch {
   position?: number;
 }
 
-/** Hours in which mails, push messages and webhooks wait. The inbox is always up to date. */
+/** Hours in which emails, push messages and webhooks wait. The inbox is always up to date. */
 export interface QuietHours {
-  /** Beginning, in the time zone of the settings. */
+  /** Start time, in the time zone of the settings. */
   from: TimeOfDay;
   /** End. If it is not after `from`, it is on the next day. */
   to: TimeOfDay;
@@ -4335,7 +4335,7 @@ export interface QuietHours {
 
 /** State of the channels by which the caller can be reached. */
 export interface ReachableChannels {
-  /** Address that mails are sent to; null if there is no mail server, or the person has no address. */
+  /** Address that emails are sent to; null if there is no mail server, or the person has no address. */
   email: string | null;
   /** Number of browsers that have registered for push messages. */
   pushDevices: Count;
@@ -4520,15 +4520,15 @@ export interface RetriedJobs {
   count: Count;
 }
 
-/** Request body for taking back turns. */
+/** Request body for rewinding turns. */
 export interface Rewind {
-  /** First turn to take back. */
+  /** First turn to rewind. */
   turnId: TurnId;
 }
 
 /**
- * Takes back a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
- * not remember what was taken back. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
+ * Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
+ * not remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
  * events. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.
  */
 export interface RewindSession {
@@ -4536,7 +4536,7 @@ export interface RewindSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
-  /** First turn to take back. */
+  /** First turn to rewind. */
   turnId: TurnId;
 }
 
@@ -4651,7 +4651,7 @@ export interface RoomDeleted {
   roomId: RoomAddress;
 }
 
-/** Text that tells people what a room or an event is for. */
+/** Description of the purpose of a room or an event. */
 export type RoomDescription = string;
 
 /** An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order. */
@@ -4675,7 +4675,7 @@ export interface RoomEvent {
 
 /** An event that a room accepts. */
 export interface RoomEventDefinition {
-  /** Name of the event, unique in the room; `*` for all names without a definition of their own. */
+  /** Name of the event, unique in the room; `*` for all names without their own definition. */
   name: RoomEventFilter;
   description?: RoomDescription;
   /**
@@ -5029,7 +5029,7 @@ export interface SearchPage {
 }
 
 /**
- * Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+ * Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
  * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
  */
 export type SearchQuery = string;
@@ -5266,7 +5266,7 @@ export interface SessionRepository {
 }
 
 /**
- * A user took back turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
+ * A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
  * them. A `file_restored` follows for each file that has changed since.
  */
 export interface SessionRewound {
@@ -5275,7 +5275,7 @@ export interface SessionRewound {
   seq: Seq;
   /** Time of the event, in Unix milliseconds. */
   ts: UnixMillis;
-  /** First turn that was taken back. */
+  /** First turn that was rewound. */
   fromTurnId: TurnId;
   /** `seq` of the last event before that turn; 0 if there is none. */
   afterSeq: Count;
@@ -5283,7 +5283,7 @@ export interface SessionRewound {
   filesLeft?: number;
   /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
   pathsLeft?: WorkspacePath[];
-  /** User who took the turns back. */
+  /** User who rewound the turns. */
   userId: UserId;
 }
 
@@ -5405,7 +5405,7 @@ export interface SignInData {
   signInId: string;
 }
 
-/** An OpenID Connect provider of a company, at which its people sign in. */
+/** An OpenID Connect provider for single sign-on (SSO). */
 export interface SignInProvider {
   name: SignInProviderName;
   /** Name on the sign-in page. */
@@ -5417,7 +5417,7 @@ export interface SignInProvider {
   /** Role of people who sign in for the first time. Absent if they need an invitation. */
   role?: RoleName;
   /**
-   * Mail domains that the operator has confirmed for the tenant. Only people with an address in one of them can sign in through the
+   * Email domains that the operator has confirmed for the tenant. Only people with an address in one of them can sign in through the
    * provider.
    */
   domains: string[];
@@ -5721,7 +5721,7 @@ export interface TakeoverReceiver {
 /** A tenant as operators see it. It contains nothing that the tenant's people or agents wrote. */
 export interface Tenant {
   id: TenantId;
-  /** Display name. It is the ID until an operator changes it, and from the beginning of a purge. */
+  /** Display name. It is the ID until an operator changes it, and once a purge has started. */
   name: TenantName;
   /** Empty if there is none. */
   note: TenantNote;
@@ -6158,7 +6158,7 @@ export interface TurnComplete {
    * - `end_turn`: the agent finished.
    * - `max_tokens`: the token limit was reached.
    * - `max_turn_requests`: the limit of model requests in one turn was reached.
-   * - `refusal`: the agent refused to continue.
+   * - `refusal`: the agent declined to continue.
    */
   stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
   usage: TurnUsage;
@@ -6218,9 +6218,9 @@ export interface TurnReceipt {
   position?: number;
 }
 
-/** Result of stopping, guiding or taking back a turn. */
+/** Result of stopping, guiding or rewinding a turn. */
 export interface TurnReference {
-  /** The turn that was stopped, guided or taken back. */
+  /** The turn that was stopped, guided or rewound. */
   turnId: TurnId;
 }
 
@@ -6434,7 +6434,7 @@ export type Uuid = string;
  * queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
  * changes follow. No change is lost in between.
  *
- * Send the message again after a reconnect, or at any time, to receive the current state anew. New, renamed, archived and deleted
+ * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
  * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,
  * `session_unarchived` and `session_deleted`.
  */
@@ -6526,7 +6526,7 @@ export interface WebhookDeliveryPage {
 /** State of a delivery. */
 export type WebhookDeliveryState = "pending" | "succeeded" | "failed" | "cancelled";
 
-/** Text that tells people what a webhook is for. */
+/** Description of the purpose of a webhook. */
 export type WebhookDescription = string;
 
 /** ID of a webhook, assigned by the gateway. */

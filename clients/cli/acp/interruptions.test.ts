@@ -9,7 +9,7 @@ type Session = { readonly name: Name };
 type Step =
   | { readonly kind: "deliver"; readonly count: number }
   | ({ readonly kind: "work"; readonly updates: 0 | 1 | 2 } & Session)
-  | ({ readonly kind: "prompt" | "cancel" | "take-back" | "finish" | "other" | "ask" } & Session)
+  | ({ readonly kind: "prompt" | "cancel" | "withdraw" | "finish" | "other" | "ask" } & Session)
   | { readonly kind: "read" | "answer" | "list" | "lose" | "come-back" | "open-slow" | "busy" | "wait" };
 
 const name = fc.constantFrom<Name>("slow", "fast");
@@ -22,7 +22,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 3, arbitrary: fc.record({ kind: kinds("read") }) },
   { weight: 2, arbitrary: fc.record({ kind: kinds("answer", "list", "open-slow", "busy", "wait") }) },
   { weight: 3, arbitrary: fc.record({ kind: kinds("lose", "come-back") }) },
-  { weight: 5, arbitrary: fc.record({ kind: kinds("prompt", "cancel", "take-back", "finish", "other", "ask"), name }) },
+  { weight: 5, arbitrary: fc.record({ kind: kinds("prompt", "cancel", "withdraw", "finish", "other", "ask"), name }) },
 );
 
 /** A prompt of the editor. */
@@ -159,7 +159,7 @@ class Run {
         for (const prompt of this.#openIn(action.name)) prompt.isCancelled = true;
         this.world.notify("session/cancel", { sessionId: action.name });
         break;
-      case "take-back":
+      case "withdraw":
         this.#withdraw(this.#openIn(action.name)[0]);
         break;
       case "answer":

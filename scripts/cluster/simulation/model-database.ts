@@ -21,7 +21,7 @@ export class ModelDatabase {
     this.beats.set(id, { id, count: 0, takeoverMs });
   }
 
-  /** Returns the beats of the others; null if the gateway is gone. */
+  /** Returns the heartbeats of the others; null if the gateway is gone. */
   beat(id: string): Heartbeat[] | null {
     const last = this.beats.get(id);
     if (last === undefined) return null;

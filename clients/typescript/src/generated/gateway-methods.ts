@@ -215,8 +215,8 @@ export abstract class GatewayMethods {
   }
 
   /**
-   * Takes back a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
-   * not remember what was taken back. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
+   * Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
+   * not remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
    * events. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.
    *
    * Requires `session:write`. The reply is `ack`.
@@ -228,7 +228,7 @@ export abstract class GatewayMethods {
   /**
    * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
    * Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
-   * An API key, or a member with a role of the tenant's own, must have all permissions of the role that is assigned, and of the member
+   * An API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member
    * who is changed or removed.
    *
    * Requires `member:read` to list, `member:write` to add, `member:write` to set role, `member:delete` to remove. The reply is `member_list`.
@@ -243,7 +243,7 @@ export abstract class GatewayMethods {
    * queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
    * changes follow. No change is lost in between.
    *
-   * Send the message again after a reconnect, or at any time, to receive the current state anew. New, renamed, archived and deleted
+   * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
    * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,
    * `session_unarchived` and `session_deleted`.
    *

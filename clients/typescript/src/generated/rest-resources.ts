@@ -232,7 +232,7 @@ export interface AuditListParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   readonly type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   readonly subject?: string;
@@ -253,7 +253,7 @@ export interface AuditListParams {
 }
 
 export interface AuditExportParams {
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   readonly type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   readonly subject?: string;
@@ -274,7 +274,7 @@ export interface JournalListParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
-  /** Beginnings of types, separated by commas, for example `session.,turn.failed`. */
+  /** Prefixes of entry types, separated by commas, for example `session.,turn.failed`. */
   readonly type?: string;
   /** Path of a resource, for example `sessions/{sessionId}`. */
   readonly subject?: string;
@@ -1991,8 +1991,8 @@ export class SessionsRest {
   }
 
   /**
-   * Takes back a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
-   * what was taken back. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
+   * Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
+   * the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
    * such turn.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/rewind`.
@@ -2819,7 +2819,7 @@ export class RolesRest {
   }
 
   /**
-   * Creates or replaces a role of the tenant's own. Its members have the new permissions at once, also on open connections. Nobody can
+   * Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
    * grant a permission that they lack, or change a role with such a permission. Fails with `CONFLICT` for a predefined role, and beyond
    * `ownRoles`.
    *
@@ -2830,7 +2830,7 @@ export class RolesRest {
   }
 
   /**
-   * Deletes a role of the tenant's own. Fails with `CONFLICT` if a member has it, and for a predefined role.
+   * Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
    *
    * Requires `member:write`. `DELETE /api/v1/roles/{name}`.
    */
@@ -3133,7 +3133,7 @@ export class InvitationsRest {
   }
 
   /**
-   * Invites somebody. Mails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
    * stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
    *
    * Requires `member:write`. `POST /api/v1/invitations`.
@@ -3334,7 +3334,7 @@ export class TenantsRest {
   }
 
   /**
-   * Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge.
+   * Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started.
    *
    * `PATCH /api/v1/tenants/{tenantId}`.
    */
@@ -3354,7 +3354,7 @@ export class TenantsRest {
 
   /**
    * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
-   * queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+   * queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
    *
    * `POST /api/v1/tenants/{tenantId}/suspend`.
    */
@@ -3363,7 +3363,7 @@ export class TenantsRest {
   }
 
   /**
-   * Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge.
+   * Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` once a purge has started.
    *
    * `POST /api/v1/tenants/{tenantId}/resume`.
    */
@@ -3372,7 +3372,7 @@ export class TenantsRest {
   }
 
   /**
-   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
    * purge.
    *
    * `POST /api/v1/tenants/{tenantId}/archive`.
@@ -3382,7 +3382,7 @@ export class TenantsRest {
   }
 
   /**
-   * Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+   * Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is `purged`. Fails
    * with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
    * the caller's token.
    *

@@ -232,10 +232,10 @@ ROOM_AGENT_TURN: Final = 600000
 """Time after which the turn of an agent in a room is stopped. In ms."""
 
 OWN_ROLES: Final = 100
-"""Maximum number of roles of a tenant's own. In roles."""
+"""Maximum number of custom roles of a tenant. In roles."""
 
 MEMBER_LIMITS: Final = 1000
-"""Maximum number of members with spending limits of their own. In members."""
+"""Maximum number of members with individual spending limits. In members."""
 
 ARCHIVE_ENTRIES: Final = 500000
 """Maximum number of entries in an exported or imported archive, and of the folders that an import creates. In entries."""

@@ -289,7 +289,7 @@ class AuditOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
-        - type: Beginnings of types, separated by commas, for example `session.,turn.failed`.
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
         - subject: Path of a resource, for example `sessions/{sessionId}`.
         - actor: Originator of the entries, for example `user:{userId}`.
         - from_: Earliest time.
@@ -412,7 +412,7 @@ class AuditOperations:
 
         Arguments:
 
-        - type: Beginnings of types, separated by commas, for example `session.,turn.failed`.
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
         - subject: Path of a resource, for example `sessions/{sessionId}`.
         - actor: Originator of the entries, for example `user:{userId}`.
         - from_: Earliest time.
@@ -469,7 +469,7 @@ class JournalOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
-        - type: Beginnings of types, separated by commas, for example `session.,turn.failed`.
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
         - subject: Path of a resource, for example `sessions/{sessionId}`.
         - actor: Originator of the entries, for example `user:{userId}`.
         - from_: Earliest time.
@@ -1099,8 +1099,8 @@ class SessionsOperations:
         turn_id: TurnId,
         idempotency_key: Optional[str] = None,
     ) -> TurnReference:
-        """Takes back a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
-        what was taken back. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
+        """Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
+        the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
         such turn.
 
         `POST /api/v1/sessions/{sessionId}/rewind`. Requires `session:write`.
@@ -1110,7 +1110,7 @@ class SessionsOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - turn_id: First turn to take back.
+        - turn_id: First turn to rewind.
         """
         request = Request(
             "POST",
@@ -3959,7 +3959,7 @@ class RolesOperations:
         if_none_match: Optional[str] = None,
         description: Optional[str] = None,
     ) -> Versioned[RoleDefinition]:
-        """Creates or replaces a role of the tenant's own. Its members have the new permissions at once, also on open connections. Nobody can
+        """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
         grant a permission that they lack, or change a role with such a permission. Fails with `CONFLICT` for a predefined role, and beyond
         `ownRoles`.
 
@@ -4005,7 +4005,7 @@ class RolesOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
     ) -> None:
-        """Deletes a role of the tenant's own. Fails with `CONFLICT` if a member has it, and for a predefined role.
+        """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 
         `DELETE /api/v1/roles/{name}`. Requires `member:write`.
 
@@ -5110,7 +5110,7 @@ class InvitationsOperations:
         email: Optional[EmailAddress] = None,
         expires_in_hours: Optional[int] = None,
     ) -> InvitationWithToken:
-        """Invites somebody. Mails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+        """Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
         stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
 
         `POST /api/v1/invitations`. Requires `member:write`.
@@ -5292,7 +5292,7 @@ class IntegrationsOperations:
         - agent_type: Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.
         - project_id: Project of these sessions.
         - strangers: Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
-          such people are refused.
+          such people are rejected.
         - label: Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
         - working_state: State in Linear to which an issue moves when the agent begins to work. By default it stays.
         - done_state: State in Linear to which an issue moves when the agent has answered. By default it stays.
@@ -5829,7 +5829,7 @@ class TenantsOperations:
         name: Optional[TenantName] = None,
         note: Optional[TenantNote] = None,
     ) -> Versioned[Tenant]:
-        """Changes the name or the note of a tenant. Fails with `CONFLICT` from the beginning of a purge.
+        """Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started.
 
         `PATCH /api/v1/tenants/{tenantId}`.
 
@@ -5890,7 +5890,7 @@ class TenantsOperations:
         idempotency_key: Optional[str] = None,
     ) -> Versioned[Tenant]:
         """Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
-        queued turns wait until it is resumed. Fails with `CONFLICT` from the beginning of a purge.
+        queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
 
         `POST /api/v1/tenants/{tenantId}/suspend`.
 
@@ -5923,7 +5923,7 @@ class TenantsOperations:
         tenant_id: TenantId,
         idempotency_key: Optional[str] = None,
     ) -> Versioned[Tenant]:
-        """Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` from the beginning of a purge.
+        """Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` once a purge has started.
 
         `POST /api/v1/tenants/{tenantId}/resume`.
 
@@ -5956,7 +5956,7 @@ class TenantsOperations:
         tenant_id: TenantId,
         idempotency_key: Optional[str] = None,
     ) -> Versioned[Tenant]:
-        """Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the beginning of a
+        """Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
         purge.
 
         `POST /api/v1/tenants/{tenantId}/archive`.
@@ -5991,7 +5991,7 @@ class TenantsOperations:
         name: TenantName,
         idempotency_key: Optional[str] = None,
     ) -> Tenant:
-        """Removes all data of a tenant for good. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+        """Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is `purged`. Fails
         with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
         the caller's token.
 
@@ -6643,7 +6643,7 @@ class BillingOperations:
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - tenant: Limits for the tenant as a whole.
-        - each_member: Limits for each member who has none of their own.
+        - each_member: Default limits for members without individual ones.
         - members: Limits for certain members, by user ID. At most `memberLimits`.
         """
         request = Request(
@@ -6752,7 +6752,7 @@ class AutomationsOperations:
         - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
         - project_id: Project of the sessions.
         - prompt: Prompt of each run. Required unless there are `steps`.
-        - steps: Steps of a workflow, in place of `prompt`. They have sessions of their own for each run, whatever `session` is.
+        - steps: Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.
         - webhook_secret: Secret of the webhook trigger. Required for every scheme except `none`.
         - overlap: By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.
         - max_cost: Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
@@ -6873,7 +6873,7 @@ class AutomationsOperations:
         - project_id: Project of the sessions; null for none.
         - prompt: Prompt of each run. Replaces the steps of a workflow.
         - steps: All steps of a workflow. They replace the prompt.
-        - triggers: All triggers. Intervals start anew.
+        - triggers: All triggers. Intervals restart.
         - webhook_secret: Secret of the webhook trigger.
         - max_cost: Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.
         """

@@ -600,7 +600,7 @@ class AgentPricing(TypedDict):
     outputTokens: NotRequired[Decimal]
     """Credits for 1,000 output tokens."""
     models: NotRequired[dict[str, TokenPricing]]
-    """Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their beginnings; the
+    """Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their prefixes; the
     longest that matches is used. Tokens of other models have the agent's price.
     """
     cost: NotRequired[dict[str, Decimal]]
@@ -787,7 +787,7 @@ class AgentStep(TypedDict):
     agent, or with the comment of a person who has approved something.
     """
     continues: NotRequired[StepName]
-    """Earlier step whose session continues, with its agent and files. By default, the step has a session of its own."""
+    """Earlier step whose session continues, with its agent and files. By default, the step has its own session."""
 
 
 class AnswerQuestion(TypedDict):
@@ -820,7 +820,7 @@ ApiKeyId: TypeAlias = str
 """ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it."""
 
 ApiKeyName: TypeAlias = str
-"""Name of an API key, which tells people what it is for."""
+"""Name of an API key, which describes its purpose."""
 
 Permission: TypeAlias = Literal[
     "session:create",
@@ -1110,7 +1110,7 @@ class Identity(TypedDict):
     role: Role
     """Predefined role."""
     customRole: NotRequired[RoleName]
-    """Role of the tenant's own, as in `Member`."""
+    """Custom role, as in `Member`."""
     permissions: list[Permission]
     """Permissions that the role grants. For an API key, those that the key was given, too."""
 
@@ -1163,8 +1163,8 @@ class ScheduleTrigger(TypedDict):
 
 
 class IntervalTrigger(TypedDict):
-    """Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their beginning
-    instead, every day anew.
+    """Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start
+    instead, on each day.
     """
 
     type: Literal["interval"]
@@ -1175,7 +1175,7 @@ class IntervalTrigger(TypedDict):
 
 
 EntryTypePrefix: TypeAlias = str
-"""Beginning of types of entries, for example `turn.failed`, or `session.` for everything that happens to sessions."""
+"""Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions."""
 
 
 class EventTrigger(TypedDict):
@@ -1185,7 +1185,7 @@ class EventTrigger(TypedDict):
 
     type: Literal["event"]
     types: list[EntryTypePrefix]
-    """Beginnings of the types of entries."""
+    """Prefixes of the types of entries."""
 
 
 WebhookScheme: TypeAlias = Literal[
@@ -1461,7 +1461,7 @@ class AutomationPatch(TypedDict):
     """All steps of a workflow. They replace the prompt."""
     session: NotRequired[AutomationSession]
     triggers: NotRequired[AutomationTriggers]
-    """All triggers. Intervals start anew."""
+    """All triggers. Intervals restart."""
     webhookSecret: NotRequired[WebhookSecret]
     """Secret of the webhook trigger."""
     overlap: NotRequired[OverlapPolicy]
@@ -1514,7 +1514,7 @@ class Budget(TypedDict):
     tenant: NotRequired[SpendingLimits]
     """Limits for the tenant as a whole."""
     eachMember: NotRequired[SpendingLimits]
-    """Limits for each member who has none of their own."""
+    """Default limits for members without individual ones."""
     members: NotRequired[dict[str, SpendingLimits]]
     """Limits for certain members, by user ID. At most `memberLimits`."""
 
@@ -2171,7 +2171,7 @@ class TurnComplete(TypedDict):
     - `end_turn`: the agent finished.
     - `max_tokens`: the token limit was reached.
     - `max_turn_requests`: the limit of model requests in one turn was reached.
-    - `refusal`: the agent refused to continue.
+    - `refusal`: the agent declined to continue.
     """
     usage: TurnUsage
 
@@ -2672,7 +2672,7 @@ class FileRestored(TypedDict):
 
 
 class SessionRewound(TypedDict):
-    """A user took back turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
+    """A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
     them. A `file_restored` follows for each file that has changed since.
     """
 
@@ -2682,7 +2682,7 @@ class SessionRewound(TypedDict):
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
     fromTurnId: TurnId
-    """First turn that was taken back."""
+    """First turn that was rewound."""
     afterSeq: Count
     """`seq` of the last event before that turn; 0 if there is none."""
     filesLeft: NotRequired[int]
@@ -2690,7 +2690,7 @@ class SessionRewound(TypedDict):
     pathsLeft: NotRequired[list[WorkspacePath]]
     """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
     userId: UserId
-    """User who took the turns back."""
+    """User who rewound the turns."""
 
 
 DurableEvent: TypeAlias = Union[
@@ -2757,7 +2757,7 @@ EntryOrder: TypeAlias = Literal[
 """Order of entries."""
 
 EntryTypePrefixes: TypeAlias = list[EntryTypePrefix]
-"""Beginnings of the types of entries that a webhook receives."""
+"""Prefixes of the types of entries that a webhook receives."""
 
 Epoch: TypeAlias = str
 """Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch."""
@@ -3680,7 +3680,7 @@ class Integration(TypedDict):
     """Project of these sessions."""
     strangers: NotRequired[UserId]
     """Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
-    such people are refused.
+    such people are rejected.
     """
     label: NotRequired[LinearName]
     """Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user."""
@@ -3757,7 +3757,7 @@ class InvitationWithToken(TypedDict):
     link: str
     """Address of the page that accepts the invitation."""
     mailed: bool
-    """Whether the mail server of the gateway has taken a mail with the link to `email`. If not, pass the link on to the invited person."""
+    """Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person."""
 
 
 IssuerUrl: TypeAlias = str
@@ -4033,7 +4033,7 @@ class ListSessions(TypedDict):
 class ManageMembers(TypedDict):
     """Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
     Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
-    An API key, or a member with a role of the tenant's own, must have all permissions of the role that is assigned, and of the member
+    An API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member
     who is changed or removed.
     """
 
@@ -4047,7 +4047,7 @@ class ManageMembers(TypedDict):
     role: NotRequired[Role]
     """Role to assign. `add` and `set_role` require either `role` or `customRole`."""
     customRole: NotRequired[RoleName]
-    """Role of the tenant's own to assign, in place of `role`. The caller must have all of its permissions."""
+    """Custom role to assign, in place of `role`. The caller must have all of its permissions."""
 
 
 class MarkedText(TypedDict):
@@ -4068,7 +4068,7 @@ class Member(TypedDict):
     role: Role
     """Predefined role."""
     customRole: NotRequired[RoleName]
-    """Role of the tenant's own, which decides the permissions. `role` is then the most privileged predefined role that grants nothing beyond
+    """Custom role, which decides the permissions. `role` is then the most privileged predefined role that grants nothing beyond
     it, or `viewer`. Absent for a predefined role.
     """
     createdAt: Instant
@@ -4144,7 +4144,7 @@ class NewAutomation(TypedDict):
     prompt: NotRequired[PromptTemplate]
     """Prompt of each run. Required unless there are `steps`."""
     steps: NotRequired[AutomationSteps]
-    """Steps of a workflow, in place of `prompt`. They have sessions of their own for each run, whatever `session` is."""
+    """Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is."""
     session: NotRequired[AutomationSession]
     triggers: NotRequired[AutomationTriggers]
     webhookSecret: NotRequired[WebhookSecret]
@@ -4262,7 +4262,7 @@ class NewIntegration(TypedDict):
     """Project of these sessions."""
     strangers: NotRequired[UserId]
     """Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
-    such people are refused.
+    such people are rejected.
     """
     label: NotRequired[LinearName]
     """Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user."""
@@ -4324,7 +4324,7 @@ RoomName: TypeAlias = str
 """Display name of a room."""
 
 RoomDescription: TypeAlias = str
-"""Text that tells people what a room or an event is for."""
+"""Description of the purpose of a room or an event."""
 
 RoomCapacity: TypeAlias = int
 """Maximum number of people in a room at the same time. Each counts once, whatever the number of connections."""
@@ -4355,7 +4355,7 @@ class RoomEventDefinition(TypedDict):
     """An event that a room accepts."""
 
     name: RoomEventFilter
-    """Name of the event, unique in the room; `*` for all names without a definition of their own."""
+    """Name of the event, unique in the room; `*` for all names without their own definition."""
     description: NotRequired[RoomDescription]
     schema: NotRequired[dict[str, Any]]
     """JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
@@ -4507,7 +4507,7 @@ WebhookUrl: TypeAlias = str
 """URL that receives POST requests, without a user name and fragment."""
 
 WebhookDescription: TypeAlias = str
-"""Text that tells people what a webhook is for."""
+"""Description of the purpose of a webhook."""
 
 
 class NewWebhook(TypedDict):
@@ -4535,7 +4535,7 @@ class NotificationChannels(TypedDict):
     turnEnded: NotRequired[list[NotificationChannel]]
     """A turn of the person ended while nobody had the session open."""
     jobDead: NotRequired[list[NotificationChannel]]
-    """A job failed for good."""
+    """A job failed permanently."""
     webhookDisabled: NotRequired[list[NotificationChannel]]
     """A webhook was disabled."""
     automationFailed: NotRequired[list[NotificationChannel]]
@@ -4556,7 +4556,7 @@ QuietHours = TypedDict(
         "exceptRequests": NotRequired[bool],
     },
 )
-"""Hours in which mails, push messages and webhooks wait. The inbox is always up to date."""
+"""Hours in which emails, push messages and webhooks wait. The inbox is always up to date."""
 
 
 class NotificationSettings(TypedDict):
@@ -4748,7 +4748,7 @@ class ReachableChannels(TypedDict):
     """State of the channels by which the caller can be reached."""
 
     email: Optional[str]
-    """Address that mails are sent to; null if there is no mail server, or the person has no address."""
+    """Address that emails are sent to; null if there is no mail server, or the person has no address."""
     pushDevices: Count
     """Number of browsers that have registered for push messages."""
     pushKey: str
@@ -4848,15 +4848,15 @@ class RetriedJobs(TypedDict):
 
 
 class Rewind(TypedDict):
-    """Request body for taking back turns."""
+    """Request body for rewinding turns."""
 
     turnId: TurnId
-    """First turn to take back."""
+    """First turn to rewind."""
 
 
 class RewindSession(TypedDict):
-    """Takes back a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
-    not remember what was taken back. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
+    """Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
+    not remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
     events. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.
     """
 
@@ -4865,7 +4865,7 @@ class RewindSession(TypedDict):
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
     turnId: TurnId
-    """First turn to take back."""
+    """First turn to rewind."""
 
 
 class RoleDefinition(TypedDict):
@@ -5207,7 +5207,7 @@ class SearchPage(TypedDict):
 
 
 SearchQuery: TypeAlias = str
-"""Words that all have to occur, regardless of case and accents. A word also matches the beginning of a longer one from two characters
+"""Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
 on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
 """
 
@@ -5391,7 +5391,7 @@ SignInProviderName: TypeAlias = str
 
 
 class SignInProvider(TypedDict):
-    """An OpenID Connect provider of a company, at which its people sign in."""
+    """An OpenID Connect provider for single sign-on (SSO)."""
 
     name: SignInProviderName
     company: CompanyName
@@ -5403,7 +5403,7 @@ class SignInProvider(TypedDict):
     role: NotRequired[RoleName]
     """Role of people who sign in for the first time. Absent if they need an invitation."""
     domains: list[str]
-    """Mail domains that the operator has confirmed for the tenant. Only people with an address in one of them can sign in through the
+    """Email domains that the operator has confirmed for the tenant. Only people with an address in one of them can sign in through the
     provider.
     """
     redirectUrl: str
@@ -5679,7 +5679,7 @@ class Tenant(TypedDict):
 
     id: TenantId
     name: TenantName
-    """Display name. It is the ID until an operator changes it, and from the beginning of a purge."""
+    """Display name. It is the ID until an operator changes it, and once a purge has started."""
     note: TenantNote
     """Empty if there is none."""
     state: TenantState
@@ -5819,10 +5819,10 @@ class TurnReceipt(TypedDict):
 
 
 class TurnReference(TypedDict):
-    """Result of stopping, guiding or taking back a turn."""
+    """Result of stopping, guiding or rewinding a turn."""
 
     turnId: TurnId
-    """The turn that was stopped, guided or taken back."""
+    """The turn that was stopped, guided or rewound."""
 
 
 class UnarchiveSession(TypedDict):
@@ -5923,7 +5923,7 @@ class WatchSessions(TypedDict):
     queued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live
     changes follow. No change is lost in between.
 
-    Send the message again after a reconnect, or at any time, to receive the current state anew. New, renamed, archived and deleted
+    Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
     sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,
     `session_unarchived` and `session_deleted`.
     """
