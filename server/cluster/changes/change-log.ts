@@ -3,7 +3,7 @@ import { Coalesced } from "../coalesced.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
-import { type Entry, entriesOf, type PlacedEntry, type StoredChange } from "./entries.ts";
+import { bodyOf, type Entry, entriesOf, type PlacedEntry, type StoredChange } from "./entries.ts";
 
 /*
  * Appends take their numbers from a sequence and no lock, so gateways commit at the same time. A reader that finds a number missing
@@ -183,7 +183,7 @@ export class ChangeLog {
 
   async #commit(serial: number, entries: readonly Entry[], write: Write): Promise<void> {
     const { database, fence } = this.#options;
-    const body = entries.length === 0 ? null : JSON.stringify(entries);
+    const body = bodyOf(entries);
     const attempt = async (query: Query, isRepeated: boolean): Promise<{ count: number }[]> => {
       try {
         return await write(query, serial, body, isRepeated);

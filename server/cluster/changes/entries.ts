@@ -1,5 +1,6 @@
 import type { SchemaSteps } from "../../core/storage/database-pool.ts";
-import type { Change } from "../../core/storage/requests.ts";
+import type { Change, Statement } from "../../core/storage/requests.ts";
+import { withLegacyText, withNotification } from "./legacy-statements.ts";
 
 /** An entry of the table `changes`. A gateway ignores kinds that it does not know. */
 export type Entry =
@@ -20,8 +21,18 @@ export interface StoredChange {
   readonly body: string | null;
 }
 
+/** Returns the `body` of a row. */
+export function bodyOf(entries: readonly Entry[]): string | null {
+  return entries.length === 0 ? null : JSON.stringify(entries.map((entry) => mapStatements(entry, withLegacyText)));
+}
+
 export function entriesOf({ number, gateway, body }: StoredChange): PlacedEntry[] {
-  return (JSON.parse(body ?? "[]") as Entry[]).map((entry) => ({ number, gateway: gateway ?? "", entry }));
+  const entries = JSON.parse(body ?? "[]") as Entry[];
+  return entries.map((entry) => ({ number, gateway: gateway ?? "", entry: mapStatements(entry, withNotification) }));
+}
+
+function mapStatements(entry: Entry, map: (statement: Statement) => Statement): Entry {
+  return entry.kind === "change" ? { ...entry, change: { ...entry.change, statements: entry.change.statements.map(map) } } : entry;
 }
 
 /** An entry with its place in the log. */

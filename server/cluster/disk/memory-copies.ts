@@ -146,5 +146,5 @@ export class MemoryCopies {
 
 /** Notes the statements of a change that has taken effect, without their conditions, which were met. */
 function keep({ unwritten }: MemoryCopy, { statements }: Change): void {
-  for (const { sql, params } of statements) unwritten.push({ sql, params });
+  for (const { expectChanges: _, ...statement } of statements) unwritten.push(statement);
 }

@@ -1,6 +1,6 @@
 import type { BudgetStore } from "../../billing/budget-store.ts";
 import type { RoleGrant } from "../../core/request/role-grant.ts";
-import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
 import { grantOf, type MemberDirectory } from "../../identity/people/members/member-directory.ts";
@@ -30,7 +30,7 @@ export class AccessFollower {
   }
 
   /** Applies an entry without waiting for anything. */
-  follow(tenantId: string, { type, subject, data }: Pick<StoredEntry, "type" | "subject" | "data">): void {
+  follow(tenantId: string, { entryType: type, subject, data }: ChangeNotification<"journal.entry_added">): void {
     const { access, apiKeys, budgets, roleChanges, onProviders } = this.#options;
     const id = subject.slice(subject.indexOf("/") + 1);
     switch (type) {

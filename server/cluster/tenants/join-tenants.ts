@@ -1,4 +1,3 @@
-import { entriesIn } from "../../core/storage/journal-entry.ts";
 import type { PurgeStep } from "../../features/tenants/purges.ts";
 import type { Cluster } from "../cluster.ts";
 import { AccessFollower, type AccessFollowerOptions } from "./access-follower.ts";
@@ -18,11 +17,10 @@ export async function joinTenants(
   await remains.removeSearchIndexes();
   const access = new AccessFollower(options);
   const platform = new PlatformFollower(options);
-  cluster.storage.onChange((change, isOwn) => {
-    const { database } = change;
+  cluster.storage.onNotification("journal.entry_added", (entry, { tenantId, isOwn }) => {
     try {
-      if (database.kind === "platform") for (const entry of entriesIn(change)) platform.follow(entry, isOwn);
-      else if (database.kind === "registry" && !isOwn) for (const entry of entriesIn(change)) access.follow(database.tenantId, entry);
+      if (tenantId === "") platform.follow(entry, isOwn);
+      else if (!isOwn) access.follow(tenantId, entry);
     } catch (error) {
       // Otherwise callers would keep rights here that they have lost.
       cluster.fence.close("a change of access could not be applied", error);

@@ -1,6 +1,6 @@
 import type { TenantState } from "../../../generated/gateway/types.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
-import type { StoredEntry } from "../../core/storage/journal-entry.ts";
+import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../features/tenants/flag-store.ts";
 import type { FlagsOperations } from "../../features/tenants/flags-operations.ts";
 import type { Purges } from "../../features/tenants/purges.ts";
@@ -44,7 +44,7 @@ export class PlatformFollower {
   }
 
   /** Applies an entry. The gate follows at once, the parts of the gateway in the background. */
-  follow({ type, subject }: Pick<StoredEntry, "type" | "subject">, isOwn: boolean): void {
+  follow({ entryType: type, subject }: ChangeNotification<"journal.entry_added">, isOwn: boolean): void {
     const state = STATES[type];
     if (type === "flags.changed") this.#followFlags(isOwn);
     else if (state !== undefined && !isOwn) this.#followState(subject.slice(subject.indexOf("/") + 1), state);

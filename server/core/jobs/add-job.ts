@@ -25,18 +25,16 @@ export interface JobDraft<Input> {
   readonly userId?: string;
 }
 
-export const ADD = `
+const ADD = `
   INSERT INTO jobs (id, type, priority, planned_at, run_at, lane, dedupe_key, input, user_id, created_at)
   VALUES (?, ?, ?, ?, CASE WHEN EXISTS (SELECT 1 FROM jobs WHERE lane = ? AND ended_at IS NULL) THEN NULL ELSE ? END, ?, ?, ?, ?, ?)
   ON CONFLICT DO NOTHING`;
-/** Index of `planned_at` in the parameters. */
-export const PLANNED_AT = 3;
 
-export const CANCEL = `
+const CANCEL = `
   UPDATE jobs SET state = 'cancelled', ended_at = ?, run_at = NULL, owner = NULL
   WHERE type = ? AND dedupe_key = ? AND ended_at IS NULL`;
 
-export const RUN_NOW = `
+const RUN_NOW = `
   UPDATE jobs SET planned_at = max(?, coalesce(started_at + 1, 0)), run_at = CASE WHEN run_at IS NULL THEN NULL ELSE ? END
   WHERE type = ? AND dedupe_key BETWEEN ? AND ? AND ended_at IS NULL`;
 
@@ -49,12 +47,12 @@ export function addJob<Input>(draft: JobDraft<Input>): Statement[] {
   const now = Date.now();
   const runAt = Math.round(draft.runAt ?? now);
   const params = [id, type, PRIORITIES.indexOf(priority), runAt, lane, runAt, lane, dedupeKey, JSON.stringify(input), userId, now];
-  return [{ sql: ADD, params }];
+  return [{ sql: ADD, params, notification: { type: "job.added", runAt } }];
 }
 
 /** Returns the statement that cancels the open job of a type with a key, if there is one. If it is running, it is aborted. */
 export function cancelJob({ type, dedupeKey }: { type: string; dedupeKey: string }): Statement {
-  return { sql: CANCEL, params: [Date.now(), type, dedupeKey] };
+  return { sql: CANCEL, params: [Date.now(), type, dedupeKey], notification: { type: "job.cancelled" } };
 }
 
 /**
@@ -72,5 +70,5 @@ export function runJobsNow({ type, keyPrefix }: { type: string; keyPrefix: strin
 
 function runNow(type: string, firstKey: string, lastKey: string): Statement {
   const now = Date.now();
-  return { sql: RUN_NOW, params: [now, now, type, firstKey, lastKey] };
+  return { sql: RUN_NOW, params: [now, now, type, firstKey, lastKey], notification: { type: "job.due" } };
 }

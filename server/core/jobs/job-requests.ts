@@ -51,17 +51,15 @@ const RUN_DEAD = `
   UPDATE jobs SET revive_at = ?, revivals = 0, attempt = 0
   WHERE ${GIVEN_UP} AND state = 'dead' AND type = ? AND (? IS NULL OR user_id = ?)`;
 
-/** Statements by which people change jobs. */
-export const REQUESTS: ReadonlySet<string> = new Set([CANCEL, RUN_WAITING, RUN_ENDED, RUN_DEAD]);
-
 /** Returns the statement that cancels a job, if it is as it was read. */
 export function cancelRow({ id, state, attempt }: JobRow, now: number): Statement {
-  return { sql: CANCEL, params: [now, id, state, attempt], expectChanges: 1 };
+  return { sql: CANCEL, params: [now, id, state, attempt], expectChanges: 1, notification: { type: "job.cancelled" } };
 }
 
 /** Returns the statement that runs a waiting job now, or an ended one again, if it is as it was read. */
 export function runRow({ id, state, attempt, ended_at: endedAt }: JobRow, now: number): Statement {
-  return { sql: endedAt === null ? RUN_WAITING : RUN_ENDED, params: [now, now, id, state, attempt], expectChanges: 1 };
+  const sql = endedAt === null ? RUN_WAITING : RUN_ENDED;
+  return { sql, params: [now, now, id, state, attempt], expectChanges: 1, notification: { type: "job.due" } };
 }
 
 /**
@@ -70,5 +68,5 @@ export function runRow({ id, state, attempt, ended_at: endedAt }: JobRow, now: n
  * @param userId null for the jobs of all users
  */
 export function runDead(type: string, userId: string | null, now: number): Statement {
-  return { sql: RUN_DEAD, params: [now, type, userId, userId] };
+  return { sql: RUN_DEAD, params: [now, type, userId, userId], notification: { type: "job.due" } };
 }

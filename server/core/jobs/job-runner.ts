@@ -1,16 +1,14 @@
 import { randomUUID } from "node:crypto";
-import type { Change } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
 import { type JobDefinition, JobError, LaterError } from "./job.ts";
-import { newsOf } from "./job-news.ts";
-import { endsAttempt, nextJob, postponeJob, RUNNING, reviveJob, type TakenJob, takeJobs, takeOver } from "./job-store.ts";
+import { nextJob, postponeJob, RUNNING, reviveJob, type TakenJob, takeJobs, takeOver, withoutCondition } from "./job-store.ts";
 import { type AttemptResult, RunningJob, type RunningJobOptions } from "./running-job.ts";
 import { SharedJobs } from "./shared-jobs.ts";
 import { TenantJobs } from "./tenant-jobs.ts";
 
 export interface JobRunnerOptions {
-  readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "onChange">;
+  readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "onNotification">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Logs a failure that is not reported to a client. */
@@ -57,7 +55,7 @@ export class JobRunner {
   ];
   /** Attempts that are running, with their tenant. */
   readonly #running = new Map<Promise<void>, string>();
-  readonly #forget: () => void;
+  readonly #forget: (() => void)[];
   #takes = 0;
   #takesJobs = true;
   #isClosing = false;
@@ -70,7 +68,16 @@ export class JobRunner {
     this.#shared = gateways.isCluster ? new SharedJobs({ ...options, gateways }) : null;
     gateways.onGone(() => void this.openAll([...this.#tenants.keys()].filter((tenantId) => this.#isActive(tenantId))));
     gateways.onDrain(() => this.drain());
-    this.#forget = options.storage.onChange((change) => this.#onChange(change));
+    const { storage } = options;
+    this.#forget = [
+      storage.onNotification("job.added", ({ runAt }, { tenantId }) => this.#open(tenantId).expect(runAt)),
+      storage.onNotification("job.due", (_, { tenantId }) => this.#open(tenantId).expect(0)),
+      storage.onNotification("job.cancelled", (_, { tenantId }) => this.#onCancelled(this.#open(tenantId))),
+      storage.onNotification("job.attempt_ended", (_, { tenantId }) => {
+        // The gateway that has ended an attempt may have no room for what follows from it, or take no more jobs.
+        if (this.#shared !== null) this.#tenants.get(tenantId)?.expect(0);
+      }),
+    ];
   }
 
   /** Adds a kind of job. Define all kinds before a tenant is opened. */
@@ -138,7 +145,7 @@ export class JobRunner {
   async close(): Promise<void> {
     this.#isClosing = true;
     this.#takesJobs = false;
-    this.#forget();
+    for (const forget of this.#forget) forget();
     const reason = new LaterError(this.#options.now(), "The gateway was restarted.");
     for (const tenant of this.#tenants.values()) {
       tenant.close();
@@ -153,17 +160,16 @@ export class JobRunner {
     this.#isOver = true;
   }
 
-  #onChange({ database, statements }: Change): void {
-    if (database.kind !== "registry") return;
-    // The gateway that has ended an attempt may have no room for what follows from it, or take no more jobs.
-    if (this.#shared !== null && statements.some(endsAttempt)) this.#tenants.get(database.tenantId)?.expect(0);
-    const news = newsOf(statements);
-    if (news === null) return;
-    // The registry of a tenant that could not be opened at the start may have been repaired since.
-    if (!this.#tenants.has(database.tenantId)) void this.openAll([database.tenantId]);
-    const tenant = this.#tenantOf(database.tenantId);
-    if (news.mayCancel) void this.#abortCancelled(tenant);
-    tenant.expect(news.at);
+  /** Returns the jobs of a tenant. A registry that could not be opened at the start may have been repaired since. */
+  #open(tenantId: string): TenantJobs {
+    if (!this.#tenants.has(tenantId)) void this.openAll([tenantId]);
+    return this.#tenantOf(tenantId);
+  }
+
+  #onCancelled(tenant: TenantJobs): void {
+    void this.#abortCancelled(tenant);
+    // The next job of the lane is due.
+    tenant.expect(0);
   }
 
   #isActive(tenantId: string): boolean {
@@ -258,11 +264,7 @@ export class JobRunner {
       if (!this.#takesJobs) {
         const returned = taken.flat().map(({ id }) => postponeJob(id, owner, MOVED, time));
         // Without their conditions, because one of them may have been cancelled.
-        if (returned.length > 0)
-          await storage.transact(
-            registry,
-            returned.map(({ sql, params }) => ({ sql, params })),
-          );
+        if (returned.length > 0) await storage.transact(registry, returned.map(withoutCondition));
         return;
       }
       for (const [pool, jobs] of taken.entries()) {

@@ -2,6 +2,18 @@ import type { Statement } from "../storage/requests.ts";
 import { MAX_ATTEMPTS } from "./backoff.ts";
 import type { Job, JobDefinition } from "./job.ts";
 
+declare module "../storage/change-notifications.ts" {
+  interface ChangeNotifications {
+    /** `runAt` is in Unix milliseconds. */
+    "job.added": { runAt: number };
+    /** A job that waited or had ended is to run now. */
+    "job.due": object;
+    "job.cancelled": object;
+    /** The job, or the next one of its lane, may be due. */
+    "job.attempt_ended": object;
+  }
+}
+
 /** A job that was taken to be run. */
 export interface TakenJob {
   id: string;
@@ -34,7 +46,12 @@ export function givenUp(
   outcome: "dead" | "cancelled",
 ): Statement[] {
   const statements = definition?.givenUp?.(JSON.parse(taken.input) as never, jobOf(taken), outcome) ?? [];
-  return statements.map(({ sql, params }) => ({ sql, params }));
+  return statements.map(withoutCondition);
+}
+
+/** Returns a statement that does not fail if it changes another number of rows than it expects. */
+export function withoutCondition({ expectChanges: _, ...statement }: Statement): Statement {
+  return statement;
 }
 
 /** Leaves dead jobs to those that were added in their place. */
@@ -133,48 +150,45 @@ export function takeOver(runner: string, now: number): Statement {
 
 /** Like `takeOver`, for the jobs of one process that has ended. */
 export function freeJobs(runner: string, now: number): Statement {
-  return { ...takeOver(runner, now), sql: FREE_OF_RUNNER };
+  return { ...takeOver(runner, now), sql: FREE_OF_RUNNER, notification: { type: "job.attempt_ended" } };
 }
 
-/** Returns whether a statement ends attempts. Their jobs, or the next ones of their lanes, may be due then. */
-export function endsAttempt({ sql }: Statement): boolean {
-  return sql === FREE_OF_RUNNER || (sql.endsWith(OWNED) && sql !== REPORT);
+function endAttempt(sql: string, params: Statement["params"]): Statement {
+  return { sql, params, expectChanges: 1, notification: { type: "job.attempt_ended" } };
 }
 
 /** Returns the statement that ends a job. It fails if the job was cancelled. */
 export function endJob(id: string, owner: string, now: number): Statement {
   const sql = `UPDATE jobs SET state = 'done', owner = NULL, progress = 1, error = NULL, ended_at = ? ${OWNED}`;
-  return { sql, params: [now, id, owner], expectChanges: 1 };
+  return endAttempt(sql, [now, id, owner]);
 }
 
 /** Like `endJob`, but removes the job. */
 export function removeDoneJob(id: string, owner: string): Statement {
-  return { sql: `DELETE FROM jobs ${OWNED}`, params: [id, owner], expectChanges: 1 };
+  return endAttempt(`DELETE FROM jobs ${OWNED}`, [id, owner]);
 }
 
 /** Returns the statement that lets a job wait for its next attempt. */
 export function retryJob(id: string, owner: string, error: string, at: number): Statement {
-  return {
-    sql: `UPDATE jobs SET state = 'failed', owner = NULL, error = ?, run_at = ? ${OWNED}`,
-    params: [error, at, id, owner],
-    expectChanges: 1,
-  };
+  return endAttempt(`UPDATE jobs SET state = 'failed', owner = NULL, error = ?, run_at = ? ${OWNED}`, [error, at, id, owner]);
 }
 
 /** Returns the statement that lets a job wait until a time, as if the attempt had not begun. If `runJobNow` was called meanwhile, it does not wait. */
 export function postponeJob(id: string, owner: string, message: string, at: number): Statement {
   const sql = `UPDATE jobs SET state = 'queued', owner = NULL, message = ?, attempt = attempt - 1,
     run_at = CASE WHEN planned_at > started_at THEN planned_at ELSE ? END ${OWNED}`;
-  return { sql, params: [message, at, id, owner], expectChanges: 1 };
+  return endAttempt(sql, [message, at, id, owner]);
 }
 
 /** Returns the statement that gives up a job, until a time at which it is tried again, if there is one. */
 export function buryJob(id: string, owner: string, error: string, now: number, reviveAt: number | null): Statement {
-  return {
-    sql: `UPDATE jobs SET state = 'dead', owner = NULL, error = ?, ended_at = ?, revive_at = ? ${OWNED}`,
-    params: [error, now, reviveAt, id, owner],
-    expectChanges: 1,
-  };
+  return endAttempt(`UPDATE jobs SET state = 'dead', owner = NULL, error = ?, ended_at = ?, revive_at = ? ${OWNED}`, [
+    error,
+    now,
+    reviveAt,
+    id,
+    owner,
+  ]);
 }
 
 /** Returns the statement that stores the progress of a job. */

@@ -1,10 +1,18 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { ChangeNotification } from "../storage/change-notifications.ts";
 import type { StoredEntry } from "../storage/journal-entry.ts";
-import type { Change, Statement } from "../storage/requests.ts";
+import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
 import { isResponsible } from "../util/responsible.ts";
 import { SerialQueue } from "../util/serial-queue.ts";
+
+declare module "../storage/change-notifications.ts" {
+  interface ChangeNotifications {
+    /** A reader has handled the entries with sequence numbers above `after`, up to and including `until`. */
+    "journal.read": { reader: string; after: number; until: number };
+  }
+}
 
 /** A part of the gateway that follows the journals of all tenants. */
 export interface ReaderDefinition {
@@ -22,7 +30,7 @@ export interface ReaderDefinition {
 }
 
 export interface JournalReadersOptions {
-  readonly storage: Pick<Storage, "transact" | "query" | "onEntries" | "onChange">;
+  readonly storage: Pick<Storage, "transact" | "query" | "onEntries" | "onNotification">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Whether clients of a tenant are connected to this gateway. True by default. */
@@ -57,6 +65,11 @@ const MOVE = `
   ON CONFLICT DO UPDATE SET sequence = excluded.sequence WHERE sequence = ?`;
 const READ = "SELECT * FROM journal WHERE sequence > ? AND sequence <= ? ORDER BY sequence";
 
+/** Returns the statement that advances a reader. It fails unless the reader is at `after`. */
+export function moveReader(reader: string, after: number, until: number): Statement {
+  return { sql: MOVE, params: [reader, until, after], expectChanges: 1, notification: { type: "journal.read", reader, after, until } };
+}
+
 /** Calls the readers of journals whenever there are new entries. In a cluster, the journals of the tenants are divided among the gateways. */
 export class JournalReaders {
   readonly #options: JournalReadersOptions;
@@ -77,7 +90,7 @@ export class JournalReaders {
     this.#gateways = gateways;
     this.#forget = [storage.onEntries((tenantId) => this.openTenant(tenantId))];
     if (!gateways.isCluster) return;
-    this.#forget.push(storage.onChange((change) => this.#onChange(change)));
+    this.#forget.push(storage.onNotification("journal.read", (read, { tenantId }) => this.#announce(tenantId, read)));
     gateways.onGone(() => this.#reconsider());
   }
 
@@ -118,11 +131,9 @@ export class JournalReaders {
   }
 
   /** Announces the entries that a reader on any gateway has read. */
-  #onChange({ database, statements: [first] }: Change): void {
-    if (database.kind !== "registry" || first?.sql !== MOVE) return;
+  #announce(tenantId: string, { reader: name, after, until }: ChangeNotification<"journal.read">): void {
     const { storage, hasClients, warn } = this.#options;
-    const { tenantId } = database;
-    const [name, until, after] = first.params as [string, number, number];
+    const database = { kind: "registry", tenantId } as const;
     const announce = this.#definitions.find((definition) => definition.name === name)?.announce;
     if (announce === undefined || hasClients?.(tenantId) === false) return;
     const announcing = this.#announcements
@@ -179,7 +190,7 @@ export class JournalReaders {
     if (!this.#gateways.isCluster) await announce?.(tenantId, entries);
     const statements = await read(tenantId, entries);
     try {
-      await storage.transact(registry, [{ sql: MOVE, params: [name, last.sequence, last.read_until], expectChanges: 1 }, ...statements]);
+      await storage.transact(registry, [moveReader(name, last.read_until, last.sequence), ...statements]);
     } catch (error) {
       if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
       const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name, name]);

@@ -1,6 +1,5 @@
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { DatabaseName, DatabasePool, OpenDatabase } from "./database-pool.ts";
-import { isEntry } from "./journal-entry.ts";
 import type { Change, ChangeOutcome, SqlValue, Statement } from "./requests.ts";
 
 type Databases = Pick<DatabasePool, "get" | "recorded" | "hasCopies">;
@@ -35,7 +34,8 @@ function applyGroup(pool: Databases, changes: readonly Change[]): ChangeOutcome[
   }
   const outcomes = applyTogether(database, changes) ?? applyEach(database, changes, pool.hasCopies);
   for (const { database: name, statements } of changes) {
-    if (name.kind === "registry" && statements.some(({ sql }) => isEntry(sql))) pool.recorded.add(name.tenantId);
+    const hasEntry = statements.some(({ notification }) => notification?.type === "journal.entry_added");
+    if (name.kind === "registry" && hasEntry) pool.recorded.add(name.tenantId);
   }
   return outcomes;
 }

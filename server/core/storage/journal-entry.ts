@@ -1,6 +1,6 @@
 import { v7 as uuidv7 } from "uuid";
 import type { JournalData } from "../../../generated/gateway/types.ts";
-import type { Change, Statement } from "./requests.ts";
+import type { Statement } from "./requests.ts";
 
 /** Cause of a change, as recorded in the journal of the tenant. */
 export interface Origin {
@@ -57,9 +57,7 @@ export interface StoredEntry {
   change: string | null;
 }
 
-/** Gateways of other versions recognize an entry by this text, and read its parameters in this order. Add new columns at the end. */
-const INSERT_START = "INSERT INTO journal (id, type, subject, time, actor, correlation_id, address, data, change";
-const INSERT = `${INSERT_START})
+const INSERT = `INSERT INTO journal (id, type, subject, time, actor, correlation_id, address, data, change)
   SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?`;
 const INSERT_AFTER_CHANGE = `${INSERT} WHERE changes() > 0`;
 
@@ -73,34 +71,12 @@ export function journalEntry<Data = JournalData>(
   time = Date.now(),
 ): Statement {
   const change = before === undefined && after === undefined ? null : JSON.stringify({ before: before ?? null, after: after ?? null });
+  const json = JSON.stringify(data);
   return {
     sql: INSERT_AFTER_CHANGE,
-    params: [uuidv7(), type, subject, time, actor, correlationId, address, JSON.stringify(data), change],
+    params: [uuidv7(), type, subject, time, actor, correlationId, address, json, change],
+    notification: { type: "journal.entry_added", entryType: type, subject, data: json },
   };
-}
-
-/** Whether a statement records an entry. */
-export function isEntry(sql: string): boolean {
-  return sql.startsWith(INSERT_START);
-}
-
-/** Returns the entries that a change records if its statements change rows. */
-export function entriesIn({ statements }: Change): Pick<StoredEntry, "type" | "subject" | "actor" | "data" | "change">[] {
-  return statements.flatMap(({ sql, params }) => {
-    if (!isEntry(sql)) return [];
-    const [, type, subject, , actor, , , data, change] = params as [
-      string,
-      string,
-      string,
-      number,
-      string,
-      null,
-      null,
-      string,
-      string | null,
-    ];
-    return { type, subject, actor, data, change };
-  });
 }
 
 /** Returns the statement that records something that changed no row. */

@@ -1,3 +1,4 @@
+import type { ChangeNotification } from "./change-notifications.ts";
 import type { DatabaseName, SchemaSteps } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
 import type { JournalPosition } from "./journal.ts";
@@ -14,6 +15,8 @@ export interface Statement {
   params: readonly SqlValue[];
   /** Expected number of changed rows. The transaction is rolled back if it differs. */
   expectChanges?: number;
+  /** Reaches the listeners of `storage.onNotification` on every gateway once `transact` has committed, even if no row has changed. */
+  notification?: ChangeNotification;
 }
 
 /** Statements that take effect together or not at all. */

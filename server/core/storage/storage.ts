@@ -3,6 +3,7 @@ import { readdir } from "node:fs/promises";
 import type { SectionDraft } from "../../../packages/event-log/journal-format.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { NotificationListener, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import type { Journal, JournalPosition } from "./journal.ts";
@@ -38,7 +39,7 @@ export class Storage {
     (changes) => this.#writer.call("transact", { changes }),
     (change) => this.changed(change, true),
   );
-  readonly #changeListeners = new Set<(change: Change, isOwn: boolean) => void>();
+  readonly #listeners = new Map<NotificationType, Set<NotificationListener>>();
   readonly #onFault: FaultListener;
   readonly #entryListeners: StorageParts["entryListeners"];
   /** Committed bytes that the writer thread has not been notified of. */
@@ -91,9 +92,12 @@ export class Storage {
     this.#notifySoon();
   }
 
-  /** Calls the listeners of `onChange`. */
-  protected changed(change: Change, isOwn: boolean): void {
-    for (const listener of this.#changeListeners) listener(change, isOwn);
+  /** Delivers the notifications of a committed change. */
+  protected changed({ database, statements }: Change, isOwn: boolean): void {
+    const source = { tenantId: "tenantId" in database ? database.tenantId : "", isOwn };
+    for (const { notification } of statements) {
+      if (notification !== undefined) for (const listener of this.#listeners.get(notification.type) ?? []) listener(notification, source);
+    }
   }
 
   /**
@@ -120,7 +124,7 @@ export class Storage {
     return this.isSealed(database) ? Promise.reject(sealed()) : this.#changes.add({ database, statements });
   }
 
-  /** Runs statements that record no entries in a transaction. Returns the rows that each returns, such as those of `RETURNING`. */
+  /** Runs statements that carry no notifications in a transaction. Returns the rows that each returns, such as those of `RETURNING`. */
   async transactAndRead<Rows extends readonly unknown[][]>(database: DatabaseName, statements: readonly Statement[]): Promise<Rows> {
     if (this.isSealed(database)) throw sealed();
     return (await this.write("transactAndRead", { database, statements })) as unknown as Rows;
@@ -132,10 +136,11 @@ export class Storage {
     return () => void this.#entryListeners.delete(listener);
   }
 
-  /** Calls a listener after each change that `transact` has made, on any gateway. Returns a function that removes it. */
-  onChange(listener: (change: Change, isOwn: boolean) => void): () => void {
-    this.#changeListeners.add(listener);
-    return () => void this.#changeListeners.delete(listener);
+  /** Calls a listener with each notification of a type that `transact` has committed, on any gateway. Returns a function that removes it. */
+  onNotification<Type extends NotificationType>(type: Type, listener: NotificationListener<Type>): () => void {
+    const listeners = this.#listeners.get(type) ?? new Set();
+    this.#listeners.set(type, listeners.add(listener as NotificationListener));
+    return () => void listeners.delete(listener as NotificationListener);
   }
 
   /** Whether a tenant has a registry. Call it before a use that must not create one. */

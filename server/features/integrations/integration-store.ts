@@ -1,9 +1,16 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
-import type { SqlValue } from "../../core/storage/requests.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Connection, IntegrationSettings } from "./integration.ts";
+
+declare module "../../core/storage/change-notifications.ts" {
+  interface ChangeNotifications {
+    /** A connection was created, replaced or deleted. */
+    "integration.changed": { name: string };
+  }
+}
 
 /** A connection of a tenant to a service. */
 export interface StoredConnection {
@@ -69,10 +76,7 @@ export class IntegrationStore {
 
   /** Calls a listener when a gateway has created, replaced or deleted a connection. */
   onChange(listener: (tenantId: string, name: string) => void): void {
-    this.#storage.onChange(({ database, statements: [first] }) => {
-      if (database.kind === "registry" && (first?.sql === WRITE || first?.sql === DELETE))
-        listener(database.tenantId, String(first.params[0]));
-    });
+    this.#storage.onNotification("integration.changed", ({ name }, { tenantId }) => listener(tenantId, name));
   }
 
   /** Decrypts the secrets of a connection. @throws SealedSecretError */
@@ -90,7 +94,8 @@ export class IntegrationStore {
     { origin, userId, now }: { readonly origin: Origin; readonly userId: string; readonly now: number },
   ): Promise<void> {
     const sealed = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, JSON.stringify(secrets));
-    const statement = { sql: WRITE, params: [name, JSON.stringify(settings), sealed, account, userId, now, now] };
+    const params = [name, JSON.stringify(settings), sealed, account, userId, now, now];
+    const statement: Statement = { sql: WRITE, params, notification: { type: "integration.changed", name } };
     const entry = journalEntry(origin, {
       type: existing === null ? "integration.connected" : "integration.changed",
       subject: subjectOf(name),
@@ -102,7 +107,7 @@ export class IntegrationStore {
   }
 
   async delete(tenantId: string, { name, account, settings }: StoredConnection, origin: Origin): Promise<void> {
-    const statement = { sql: DELETE, params: [name] };
+    const statement: Statement = { sql: DELETE, params: [name], notification: { type: "integration.changed", name } };
     const change = { before: { account, ...settings }, after: null };
     const entry = journalEntry(origin, { type: "integration.disconnected", subject: subjectOf(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);

@@ -1,5 +1,4 @@
 import type { Storage } from "../../../core/storage/storage.ts";
-import { decidedRun } from "./step-store.ts";
 
 /** Tells runs that work in this process that somebody has decided one of their steps. */
 export class Decisions {
@@ -20,11 +19,8 @@ export class Decisions {
   }
 
   /** Announces the decisions that other gateways store. */
-  follow(storage: Pick<Storage, "onChange">): void {
-    storage.onChange(({ statements: [first] }) => {
-      const runId = first === undefined ? null : decidedRun(first);
-      if (runId !== null) this.announce(runId);
-    });
+  follow(storage: Pick<Storage, "onNotification">): void {
+    storage.onNotification("automation_step.decided", ({ runId }) => this.announce(runId));
   }
 
   /** Call it when a run does not wait any more. */

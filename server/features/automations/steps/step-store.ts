@@ -3,6 +3,12 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { StoredStep } from "./stored-step.ts";
 
+declare module "../../../core/storage/change-notifications.ts" {
+  interface ChangeNotifications {
+    "automation_step.decided": { runId: string };
+  }
+}
+
 interface Row {
   place: number;
   name: string;
@@ -93,12 +99,8 @@ const DECIDE = `UPDATE automation_steps SET status = ?, comment = ?, decided_by 
 
 /** Returns the statement that records a decision. It changes no row if the step does not wait for one. */
 export function decideStep(runId: string, place: number, { approved, comment, userId }: Decision, now: number): Statement {
-  return { sql: DECIDE, params: [approved ? "succeeded" : "rejected", comment, userId, now, runId, place] };
-}
-
-/** Returns the ID of the run whose decision a statement records; null for any other statement. */
-export function decidedRun({ sql, params }: Statement): string | null {
-  return sql === DECIDE ? String(params.at(-2)) : null;
+  const params = [approved ? "succeeded" : "rejected", comment, userId, now, runId, place];
+  return { sql: DECIDE, params, notification: { type: "automation_step.decided", runId } };
 }
 
 /** Returns the statement that skips a step. */
