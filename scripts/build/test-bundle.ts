@@ -21,7 +21,8 @@ const PROGRAMS = [
   "conformance/agent/main.ts",
 ];
 /** Packages that most starts load. They are bundled with their dependencies; all others are loaded from `node_modules`. */
-const BUNDLED = /^(@agentclientprotocol|@diminuendo|@?better-auth|fastify|cockatiel|jose|kysely|pino|prom-client|uuid|ws|yaml|zod)(\/|$)/;
+const BUNDLED =
+  /^(@agentclientprotocol|@diminuendo|@?better-auth|fastify|@fastify\/websocket|cockatiel|jose|kysely|pino|prom-client|uuid|ws|yaml|zod)(\/|$)/;
 /** Native modules, optional ones that are not installed, and one of which a process may have only one copy. */
 const EXTERNAL = /^(better-sqlite3|bufferutil|utf-8-validate|@opentelemetry\/api)$/;
 const RELATIVE_URL = /new URL\("(\.[^"]+)", import\.meta\.url\)/g;

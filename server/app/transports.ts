@@ -1,6 +1,4 @@
 import type { Operations } from "../../generated/gateway/operations.ts";
-import { SOCKETS } from "../../generated/gateway/sockets.ts";
-import { isSocketIoPath } from "../../packages/rooms/src/socket-io/path.ts";
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
 import { SKILL_FORM } from "../features/skills/uploaded-skill.ts";
@@ -26,7 +24,6 @@ import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts"
 import { Admission } from "../transports/websocket/admission.ts";
 import { Heartbeat } from "../transports/websocket/heartbeat.ts";
 import { UpgradeGuard } from "../transports/websocket/upgrade-guard.ts";
-import { pathOf, refuseUnknownPath } from "../transports/websocket/upgrade-path.ts";
 import { GatewayWebSocketServer } from "../transports/websocket/websocket-server.ts";
 import type { Core } from "./core.ts";
 import { createMessageHandlers } from "./handlers.ts";
@@ -92,7 +89,7 @@ export async function createTransports(
   };
   const acp: AcpOnDemand = new AcpOnDemand(() => loadAcp({ lifecycle, routingFor: acpRelay?.routingFor }));
   const acpHttp = { gateway: () => acp.get(), guard, access };
-  const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat, log });
+  const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
   const handlers = createMessageHandlers(core, parts, services, admission);
   const messages = { handlers, sessions: directory, tracing, log, onOutcome: observer.message, denials };
   const pipeline = new OperationPipeline({
@@ -132,7 +129,6 @@ export async function createTransports(
     admission,
     heartbeat,
     server,
-    log,
     now,
     onConnections: (count) => metrics.connections.set(count),
   });
@@ -152,15 +148,8 @@ export async function createTransports(
     answers: services.notifications.answers,
     tracing,
     log,
-    onUpgrade: (request, socket, head) => {
-      request.url = proxies.localUrl(request.url ?? "/");
-      const path = pathOf(request);
-      if (path === SOCKETS.acp) void acpSockets.upgrade(request, socket, head);
-      else if (path === SOCKETS.ws) void sockets.upgrade(request, socket, head);
-      else if (isSocketIoPath(request.url)) void socketIo.upgrade(request, socket, head);
-      else refuseUnknownPath(request, socket);
-    },
-    onSocketIo: (request, response) => void socketIo.request(request, response),
+    webSockets: [sockets, acpSockets],
+    socketIo,
     onOutcome: observer.request,
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];

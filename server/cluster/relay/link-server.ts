@@ -34,7 +34,7 @@ export class LinkServer {
   readonly #options: LinkServerOptions;
   readonly #pipeline: MessagePipeline<ClientConnection>;
   readonly #connections = new Set<RelayedConnection>();
-  readonly #upgrades = new WebSocketServer(SOCKET_OPTIONS);
+  readonly #upgrades = new WebSocketServer({ ...SOCKET_OPTIONS, noServer: true });
   readonly #whenEmpty: (() => void)[] = [];
 
   constructor(options: LinkServerOptions) {

@@ -24,6 +24,8 @@ import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, sendProblem } from "../http/send-problem.ts";
 import { refuseExpectation, refuseRequest, refuseSocket, refuseTunnel, refuseUnreadable } from "../http/unroutable.ts";
 import { parseJson } from "../pipeline/decode.ts";
+import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
+import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
 import { addConsole } from "./console.ts";
 import { addDocs } from "./docs.ts";
@@ -59,9 +61,9 @@ export interface HttpServerOptions {
   answers: RequestAnswers;
   log: Logger;
   tracing: Tracing;
-  onUpgrade: (request: IncomingMessage, socket: Socket, head: Buffer) => void;
-  /** Handles a request of a Socket.IO client that polls. */
-  onSocketIo: (request: IncomingMessage, response: ServerResponse) => void;
+  webSockets: readonly WebSocketEndpoint[];
+  /** Serves Socket.IO, whose engine answers polling requests and upgrades by itself. */
+  socketIo: Pick<SocketIoEndpoint, "request" | "upgrade">;
   onOutcome: (outcome: RequestOutcome) => void;
 }
 
@@ -96,7 +98,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   };
   const app = Fastify({
     serverFactory: (handler) => {
-      const { server, onUpgrade } = options;
+      const { server, socketIo } = options;
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
         const error = origins.devModeError(request);
         if (error !== null) return refuseRequest(request, response, error);
@@ -106,13 +108,15 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         // Clients of Socket.IO often set `withCredentials`. No cookie authenticates them.
         if (isSocketIo) response.setHeader("access-control-allow-credentials", "true");
         if (cors.apply(request, response)) return;
-        if (isSocketIo && handle === handler) options.onSocketIo(request, response);
+        if (isSocketIo && handle === handler) void socketIo.request(request, response);
         else handle(request, response);
       };
       const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
         const error = origins.devModeError(request);
-        if (error === null) onUpgrade(request, socket, head);
-        else refuseSocket(request, socket, error);
+        if (error !== null) return refuseSocket(request, socket, error);
+        request.url = proxies.localUrl(request.url ?? "/");
+        if (isSocketIoPath(request.url)) void socketIo.upgrade(request, socket, head);
+        else routeUpgrade(request, socket, head);
       };
       return server
         .on("request", arrive(handler))
@@ -123,7 +127,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     logger: false,
     // Routes raise this limit once the caller is authenticated.
     bodyLimit: LIMITS.unauthenticatedFrameBytes,
-    routerOptions: { maxParamLength: 5000 },
+    routerOptions: { maxParamLength: 5000, constraints: { upgrade: UPGRADE_CONSTRAINT } },
     genReqId: (request) => requestIdOf(request),
     exposeHeadRoutes: true,
     schemaController: { compilersFactory: NO_SCHEMA_COMPILERS },
@@ -141,6 +145,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   app.setErrorHandler((error, request, reply) => refuse(error as FastifyError, request, reply));
   app.setNotFoundHandler((request, reply) => refuse(nothingHere(), request, reply));
   for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, visits, options);
+  const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.log);
   addConsole(app, options);
   addFavicon(app);
   addDocs(app, { refuse, proxies });

@@ -49,7 +49,6 @@ export class GatewaySocket extends WebSocket {
 
 /** Options of a `WebSocketServer` whose sockets carry the gateway's protocol. */
 export const SOCKET_OPTIONS = {
-  noServer: true,
   clientTracking: false,
   perMessageDeflate: false,
   maxPayload: LIMITS.frameBytes,

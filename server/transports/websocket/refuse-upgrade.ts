@@ -7,8 +7,8 @@ import { toProblem } from "../http/problem.ts";
 import { requestIdOf } from "../http/request-id.ts";
 
 /** Responds to an upgrade with an HTTP error and closes the connection. */
-export function refuseUpgrade(request: IncomingMessage, socket: Socket, refusal: GatewayError): void {
-  const problem = toProblem(refusal, requestIdOf(request));
+export function refuseUpgrade(request: IncomingMessage, socket: Socket, refusal: GatewayError, requestId = requestIdOf(request)): void {
+  const problem = toProblem(refusal, requestId);
   const isOfOtherVersion = refusal.code === "PROTOCOL_VERSION_MISMATCH";
   endWithProblem(socket, isOfOtherVersion ? { ...problem, supportedVersions: SUPPORTED_VERSIONS } : problem);
 }
@@ -19,6 +19,7 @@ export function refuseUpgrade(request: IncomingMessage, socket: Socket, refusal:
  * @param reason the invalid header
  */
 export function refuseHandshake(request: IncomingMessage, socket: Socket, reason: string): void {
+  socket.on("error", () => socket.destroy());
   const problem = toProblem(new GatewayError("INVALID_MESSAGE", `The WebSocket handshake is invalid: ${reason}.`), requestIdOf(request));
   // Section 4.4: name the supported version if the requested one is not supported.
   endWithProblem(socket, problem, { "sec-websocket-version": "13" });

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import {
@@ -11,12 +10,11 @@ import {
   serializeServerShutdown,
   serializeWelcome,
 } from "../../../generated/gateway/serializers.ts";
+import { SOCKETS } from "../../../generated/gateway/sockets.ts";
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
 import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
-import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { toGatewayError } from "../../core/request/report-error.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
 import type { Admission } from "./admission.ts";
@@ -26,8 +24,8 @@ import type { Heartbeat } from "./heartbeat.ts";
 import { MessageQueue } from "./message-queue.ts";
 import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
 import { limitPayload } from "./payload-limit.ts";
-import { refuseHandshake, refuseUpgrade } from "./refuse-upgrade.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
+import type { AcceptedUpgrade, WebSocketEndpoint } from "./websocket-routes.ts";
 
 export interface WebSocketServerOptions {
   pipeline: MessagePipeline<ClientConnection>;
@@ -35,48 +33,28 @@ export interface WebSocketServerOptions {
   admission: Admission;
   heartbeat: Heartbeat;
   server: ServerInfo;
-  log: Logger;
   now: () => number;
   onConnections: (count: number) => void;
 }
 
 /** Serves the gateway's protocol on `/ws`: accepts upgrades, reads messages and closes connections. */
-export class GatewayWebSocketServer implements SocketOwner {
+export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
+  readonly path = SOCKETS.ws;
+  readonly socketOptions = SOCKET_OPTIONS;
   readonly #options: WebSocketServerOptions;
   readonly #connections = new Set<ClientConnection>();
-  readonly #upgrades = new WebSocketServer({
-    ...SOCKET_OPTIONS,
-    handleProtocols: (offered) => negotiate(offered).subprotocol ?? false,
-  });
   readonly #queues = new WeakMap<ClientConnection, MessageQueue>();
   readonly #whenEmpty: (() => void)[] = [];
 
   constructor(options: WebSocketServerOptions) {
     this.#options = options;
-    this.#upgrades.on("wsClientError", ({ message }: Error, socket: Socket, request: IncomingMessage) => {
-      refuseHandshake(request, socket, message);
-    });
   }
 
-  /** Handles a request to upgrade to a WebSocket. Never rejects. */
-  async upgrade(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
-    // Ignore clients that disconnect during the handshake.
-    socket.on("error", () => socket.destroy());
-    try {
-      const negotiated = this.#check(request);
-      const address = this.#options.guard.callerOf(request);
-      const authenticated = await this.#options.guard.authenticate(request, negotiated.token, address);
-      if (socket.destroyed) return;
-      this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
-        this.#opened(webSocket as GatewaySocket, socket, address, negotiated, authenticated);
-      });
-    } catch (error) {
-      refuseUpgrade(
-        request,
-        socket,
-        toGatewayError(error, () => this.#options.log),
-      );
-    }
+  async accept(request: IncomingMessage): Promise<AcceptedUpgrade> {
+    const negotiated = this.#check(request);
+    const address = this.#options.guard.callerOf(request);
+    const authenticated = await this.#options.guard.authenticate(request, negotiated.token, address);
+    return { serve: (webSocket, socket) => this.#opened(webSocket as GatewaySocket, socket, address, negotiated, authenticated) };
   }
 
   /** Sends `server_shutdown` to every connection. */

@@ -1,16 +1,15 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { type WebSocket, WebSocketServer } from "ws";
+import type { WebSocket } from "ws";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import { SOCKETS } from "../../../../generated/gateway/sockets.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { toGatewayError } from "../../../core/request/report-error.ts";
 import type { Heartbeat } from "../../websocket/heartbeat.ts";
 import { mustNameSubprotocol, negotiate, offeredSubprotocols } from "../../websocket/negotiation.ts";
 import { limitPayload } from "../../websocket/payload-limit.ts";
-import { refuseHandshake, refuseUpgrade } from "../../websocket/refuse-upgrade.ts";
 import type { UpgradeGuard } from "../../websocket/upgrade-guard.ts";
+import type { AcceptedUpgrade, WebSocketEndpoint } from "../../websocket/websocket-routes.ts";
 import type { AcpConnection } from "../acp-connection.ts";
 import type { AcpGateway } from "../acp-gateway.ts";
 import { type RpcMessage, readRpcMessage } from "../json-rpc.ts";
@@ -31,60 +30,35 @@ export interface WebSocketBindingOptions {
   readonly gateway: () => Promise<AcpGateway>;
   readonly guard: UpgradeGuard;
   readonly heartbeat: Heartbeat;
-  readonly log: Logger;
 }
 
 /** Serves the Agent Client Protocol over WebSockets, with one message per text frame. */
-export class AcpWebSocketBinding {
+export class AcpWebSocketBinding implements WebSocketEndpoint {
+  readonly path = SOCKETS.acp;
+  readonly socketOptions = { maxPayload: LIMITS.acpFrameBytes };
   readonly #options: WebSocketBindingOptions;
-  readonly #upgrades = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    perMessageDeflate: false,
-    maxPayload: LIMITS.acpFrameBytes,
-    // Invalid UTF-8 is reported as an invalid message instead of closing the connection.
-    skipUTF8Validation: true,
-    handleProtocols: (offered) => negotiate(offered).subprotocol ?? false,
-  });
-  readonly #clientIds = new WeakMap<IncomingMessage, string>();
 
   constructor(options: WebSocketBindingOptions) {
     this.#options = options;
-    this.#upgrades.on("wsClientError", ({ message }: Error, socket: Socket, request: IncomingMessage) => {
-      refuseHandshake(request, socket, message);
-    });
-    this.#upgrades.on("headers", (headers, request) => {
-      headers.push(`${CONNECTION_HEADER}: ${this.#clientIds.get(request)}`);
-    });
   }
 
-  /** Handles a WebSocket upgrade request. Never rejects. */
-  async upgrade(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
-    // Ignore clients that disconnect during the handshake.
-    socket.on("error", () => socket.destroy());
-    const { guard, log } = this.#options;
-    try {
-      guard.check(request);
-      const negotiated = negotiate(offeredSubprotocols(request.headers["sec-websocket-protocol"]));
-      mustNameSubprotocol(request.headers, negotiated);
-      const address = guard.callerOf(request);
-      const [authenticated, gateway] = await Promise.all([guard.authenticate(request, negotiated.token, address), this.#options.gateway()]);
-      if (socket.destroyed) return;
-      // The gateway may have started to shut down in the meantime.
-      guard.check(request);
-      const clientId = randomUUID();
-      this.#clientIds.set(request, clientId);
-      this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
+  async accept(request: IncomingMessage): Promise<AcceptedUpgrade> {
+    const { guard } = this.#options;
+    guard.check(request);
+    const negotiated = negotiate(offeredSubprotocols(request.headers["sec-websocket-protocol"]));
+    mustNameSubprotocol(request.headers, negotiated);
+    const address = guard.callerOf(request);
+    const [authenticated, gateway] = await Promise.all([guard.authenticate(request, negotiated.token, address), this.#options.gateway()]);
+    // The gateway may have started to shut down in the meantime.
+    guard.check(request);
+    const clientId = randomUUID();
+    return {
+      headers: { [CONNECTION_HEADER]: clientId },
+      serve: (webSocket, socket) => {
         const channel = new AcpSocket(webSocket, socket, address);
         this.#serve(webSocket, socket, channel, gateway.connect(clientId, channel, authenticated), gateway);
-      });
-    } catch (error) {
-      refuseUpgrade(
-        request,
-        socket,
-        toGatewayError(error, () => log),
-      );
-    }
+      },
+    };
   }
 
   #serve(webSocket: WebSocket, socket: Socket, channel: AcpSocket, connection: AcpConnection, gateway: AcpGateway): void {
