@@ -47,7 +47,7 @@ export async function serve(args: readonly string[]): Promise<void> {
     log.warn("disk is full, the node continues when there is room");
     await untilRoom(options.dataDir, stopped.signal);
     if (stopped.signal.aborted) return;
-    log.info("disk has room again, restarting the node");
+    log.info("disk has space again, restarting the node");
     await app.close();
     if (installation.isReplaced()) {
       process.stderr.write("Another version was installed while the node was running. Start the node again.\n");

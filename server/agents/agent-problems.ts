@@ -17,7 +17,7 @@ export async function problemOf(entry: AgentConfig, { env, hasCredential }: Agen
   }
   switch (entry.runtime) {
     case "acp":
-      return (await isProgram(entry.command, env["PATH"] ?? "")) ? null : `There is no program ${entry.command} on the gateway's host.`;
+      return (await isProgram(entry.command, env["PATH"] ?? "")) ? null : `There is no program ${entry.command} on the gateway's machine.`;
     case "ensemble": {
       const { apiKey } = entry;
       if (apiKey === undefined || env[apiKey] || (await hasCredential(apiKey))) return null;

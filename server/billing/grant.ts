@@ -7,7 +7,7 @@ export interface Grant {
   /** See `CreditAmount` in the spec. */
   readonly amount: string;
   readonly note: string;
-  /** User who grants them; null for a command on the gateway's host. */
+  /** User who grants them; null for a command on the gateway's machine. */
   readonly userId: string | null;
 }
 

@@ -68,7 +68,7 @@ export const OPERATIONS_COMMANDS: readonly Command[] = [
     name: "operator recover",
     about: "print a link that lets somebody back into their account",
     example: "diminuendo operator recover ada@acme.example --data-dir /var/lib/diminuendo",
-    details: `${ON_HOST} The link sets a new password, removes passkeys and codes, and signs all devices out. It works once, for 24 hours.`,
+    details: `${ON_HOST} The link sets a new password, removes passkeys and two-factor authentication, and signs all devices out. It works once, for 24 hours.`,
     arguments: [{ name: "ADDRESS" }],
     options: HOST_OPTIONS,
   },

@@ -20,7 +20,7 @@ test("an owner adds a webhook, copies its secret, tests it, and sends a failed r
   await dialog.getByLabel("A turn fails").check();
   await dialog.getByLabel("Other types").fill("projekt.");
   await dialog.getByRole("button", { name: "Add a webhook" }).click();
-  await dialog.getByText("must be the beginning of a type").waitFor();
+  await dialog.getByText("must be an entry type or a prefix").waitFor();
   await dialog.getByLabel("Other types").fill("project.");
   expect(await findings(page)).toEqual([]);
   await dialog.getByRole("button", { name: "Add a webhook" }).click();

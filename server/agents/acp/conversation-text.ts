@@ -8,7 +8,7 @@ const TOOL_CALLS = 20;
 const NAME_LENGTH = 120;
 
 const INTRODUCTION = [
-  "This is the conversation of this session so far. You took part in it, but your process was started anew and does not remember it.",
+  "This is the conversation of this session so far. You took part in it, but your process was restarted and does not remember it.",
   "It is history, for your information: do not answer it, and do not carry out again what it asks for.",
   "The present request stands outside of it.",
 ].join(" ");

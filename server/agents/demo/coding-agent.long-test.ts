@@ -87,7 +87,7 @@ test.each([[REJECT], [DISMISS]])("a permission answered with %j skips the comman
   const { output } = await play([answer, DISMISS]);
   expect(output.recorded.some(({ type }) => type.startsWith("terminal"))).toBe(false);
   expect(output.of("tool_error")).toMatchObject([{ message: "Nobody allowed it." }]);
-  expect(output.saidText).toContain("leave it unrun");
+  expect(output.saidText).toContain("I do not run it");
 });
 
 test.each([[DISMISS], [named("")], [named("  ")], [named(5)], [named(undefined)], [{ dismissed: false, answers: {} }]])(

@@ -72,7 +72,7 @@ class CodingTurn {
     this.#plan(2);
     await turn.say(`\`${FILE}\` is written.${this.#options.asks ? " Shall I run it?" : ""}\n\n`);
     const printed = await this.#run();
-    await turn.say(printed === null ? "Then I leave it unrun.\n\n" : `It printed: ${printed.trim()}\n\n`);
+    await turn.say(printed === null ? "Then I do not run it.\n\n" : `It printed: ${printed.trim()}\n\n`);
     this.#plan(3);
     const greeted = this.#options.name === null && this.#options.asks ? await this.#ask() : name;
     if (greeted !== name) await this.#write(this.#program(name), this.#program(greeted));

@@ -126,7 +126,7 @@ class EventConverter {
   /** Returns the parts that end an answer whose end was not announced. */
   end(): StreamPart[] {
     if (this.#isDone) return [];
-    return [{ type: "error", error: new Error("The answer ended before its end was announced.") }];
+    return [{ type: "error", error: new Error("The response ended without a final event.") }];
   }
 
   #start(kind: "text" | "reasoning"): StreamPart {

@@ -104,7 +104,7 @@ export class LocalDisk {
     await this.#memory.writeBack();
     if (this.#waiting > 0 || !this.#memory.isEmpty) throw full();
     this.#fullSince = null;
-    this.#log.info("disk has room again");
+    this.#log.info("disk has space again");
   }
 
   async #append(bytes: Buffer): Promise<void> {

@@ -13,7 +13,7 @@ const ASK_MS = 2000;
 export function watchDisk(cluster: Cluster): void {
   const { storage, fence, config } = cluster;
   cluster.serve(HAS_ROOM, () => storage.disk.hasRoom());
-  cluster.every(ROOM_RETRY_MS, "looking for room on the disk failed", async () => {
+  cluster.every(ROOM_RETRY_MS, "checking for disk space failed", async () => {
     if (storage.disk.fullMs === null) return;
     try {
       await storage.disk.check();

@@ -128,7 +128,7 @@ export class AgentGuard implements WorkGuard {
   }
 
   #receive(message: FromGuard): void {
-    if (message === "held") this.#log.warn("agents are held, because the database has not confirmed a beat in time");
+    if (message === "held") this.#log.warn("agents are held, because the database has not confirmed a heartbeat in time");
     else if (message === "resumed") this.#log.info("held agents continue");
     else if (message === "killed") this.#log.error({ heldMs: this.#settings.killAfterMs }, "held agents were killed");
     else {

@@ -155,7 +155,7 @@ export class Membership {
     try {
       rows = await this.#database.once(HEARTBEAT, [self.id, this.neededPosition()], answerTime(takeoverMs));
     } catch (error) {
-      if (!this.#hasFailed && !this.#isStopped) log.warn({ error }, "storing a beat failed");
+      if (!this.#hasFailed && !this.#isStopped) log.warn({ error }, "storing a heartbeat failed");
       this.#hasFailed = true;
       return;
     }

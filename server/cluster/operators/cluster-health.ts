@@ -21,7 +21,7 @@ export class ClusterHealth {
     const gauge = (name: string, help: string, read: () => number) => metrics.addGauge(`diminuendo_cluster_${name}`, help, read);
     gauge("gateways", "Gateways that are not known to be gone, including this one.", () => cluster.membership.members.length);
     gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.keys.length);
-    gauge("beat_age_seconds", "Time since this gateway sent its last beat that PostgreSQL has stored.", () => this.#heartbeatAge / 1000);
+    gauge("beat_age_seconds", "Time since this gateway sent its last heartbeat that PostgreSQL has stored.", () => this.#heartbeatAge / 1000);
     gauge("change_position", "Number of the last shared change that this gateway has applied.", () => cluster.changes.position);
     cluster.onGone(metrics.addCounter("diminuendo_cluster_ended_gateways_total", "Other gateways that were lost or shut down."));
   }

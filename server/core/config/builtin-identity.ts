@@ -49,6 +49,6 @@ export function readBuiltinIdentity(
   const providerNetworks = readNetworks(env, "SIGN_IN_PROVIDER_NETWORKS", devMode, problems);
   const isOpen = oneOf(env, "SIGN_UP", ["invited", "open"], "invited", problems) === "open";
   if (isOpen && !env["SMTP_URL"])
-    problems.push("SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by mail.");
+    problems.push("SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by email.");
   return { publicUrl, smtpUrl: mail?.smtpUrl ?? null, mailFrom: mail?.from ?? "", isOpen, providerNetworks };
 }

@@ -291,7 +291,7 @@ test.each<[Env, string]>([
   ],
   [
     { NODE_ENV: "production", PUBLIC_URL: "https://a.example", SIGN_UP: "open" },
-    "SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by mail.",
+    "SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by email.",
   ],
   [
     { NODE_ENV: "production", PUBLIC_URL: "https://a.example", SMTP_URL: "mail.example.com" },

@@ -90,7 +90,7 @@ test("a dead job that was replaced stays dead", async () => {
   const id = store({ dedupeKey: "one" });
   change(id, { state: "dead", ended_at: Date.now(), run_at: null });
   store({ dedupeKey: "one" });
-  const refused = { status: 409, body: { detail: "Another job has taken the place of this one." } };
+  const refused = { status: 409, body: { detail: "Another job has replaced this one." } };
   expect(await call(gateway, OWNER, "POST", `/${id}/retry`)).toMatchObject(refused);
 });
 

@@ -65,7 +65,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
       if (row.state === "cancelled") return { statements: [], job: row };
       if (row.state === "done") throw new GatewayError("CONFLICT", "The job is done already.");
       if (definition?.isChain)
-        throw new GatewayError("CONFLICT", "The job keeps a schedule going. Pause, change or delete its automation instead.");
+        throw new GatewayError("CONFLICT", "The job runs a schedule. Pause, change or delete its automation instead.");
       const job: JobRow = { ...row, state: "cancelled", ended_at: now, run_at: null, revive_at: null };
       return { statements: [cancelRow(row, now), ...givenUp(definition, row, "cancelled")], job };
     });
@@ -75,7 +75,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
     return this.#change(jobId, call, "job.retried", (row, now) => {
       if (row.state === "running") throw new GatewayError("CONFLICT", "The job is running already.");
       if (row.state === "done") throw new GatewayError("CONFLICT", "The job is done already.");
-      if (row.is_replaced === 1) throw new GatewayError("CONFLICT", "Another job has taken the place of this one.");
+      if (row.is_replaced === 1) throw new GatewayError("CONFLICT", "Another job has replaced this one.");
       const runAt = row.is_blocked === 1 ? null : now;
       const again = { state: "queued", progress: 0, message: null, revive_at: null, ended_at: null } as const;
       const job: JobRow = { ...row, ...(row.ended_at === null ? {} : again), attempt: 0, run_at: runAt };

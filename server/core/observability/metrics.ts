@@ -126,7 +126,7 @@ export class Metrics {
 
   readonly storageStalled = new Gauge({
     name: "diminuendo_storage_stalled",
-    help: "1 while there is no room on the disk.",
+    help: "1 while the disk is full.",
     registers: this.#registers,
   });
 

@@ -10,6 +10,6 @@ import { invalidField } from "../../core/request/gateway-error.ts";
 export function checkEntryTypes(prefixes: readonly string[], path: string): void {
   for (const [index, prefix] of prefixes.entries()) {
     if (ENTRY_TYPES.some((type) => type.startsWith(prefix))) continue;
-    throw invalidField(`${path}/${index}`, `must be the beginning of a type of entries, for example turn.failed, which ${prefix} is not`);
+    throw invalidField(`${path}/${index}`, `must be an entry type or a prefix of one, for example turn.failed, which ${prefix} is not`);
   }
 }

@@ -27,7 +27,7 @@ export function giveUpRun(
 ): Statement[] {
   const run = { id: runId, automationId };
   if (outcome === "cancelled") return endRun(run, { status: "cancelled", cost: null, answer: null }, now);
-  const error = { code: "INTERNAL", message: "The gateway could not do the run. Its log has the reason." } as const;
+  const error = { code: "INTERNAL", message: "The run failed with an internal error. The gateway's log has the cause." } as const;
   const ended = endRun(run, { status: "failed", cost: null, answer: null, error }, now);
   if (userId === null) return ended;
   return [

@@ -110,7 +110,7 @@ test("a file that cannot be imported at all fails with its reason, and one that 
     [(await archiveOf(entries)).subarray(0, -30), /^The ZIP archive is incomplete or damaged/],
     [await zipOf(entries), /^The archive contains neither manifest.json nor conversations.json/],
     [await archiveOf(entries, { "manifest.json": manifestOf(entries).replace('"version":1', '"version":2') }), /has version 2/],
-    [Buffer.from([0x89, 0x50, 0x4e, 0x47]), /^The file is no archive of Diminuendo.* not text in UTF-8/],
+    [Buffer.from([0x89, 0x50, 0x4e, 0x47]), /^The file is not a Diminuendo archive.* not text in UTF-8/],
   ];
   for (const [content, error] of cases)
     expect(await ada.import(content)).toMatchObject({ state: "failed", error: expect.stringMatching(error) });

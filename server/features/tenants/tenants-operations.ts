@@ -126,7 +126,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       // A repeated request has the name that the first one has removed.
       if (!isPurged(tenant)) {
         if (body.name !== tenant.name) {
-          throw invalidField("/name", "must be the name of the tenant", "The name is not that of the tenant. Nothing was purged.");
+          throw invalidField("/name", "must be the name of the tenant", "The name does not match the tenant's name. Nothing was purged.");
         }
         if (hasAccounts && tenantId === membership.tenantId) {
           throw new GatewayError("CONFLICT", "You are signed in to this tenant. Switch to another one, so that you can still sign in.");

@@ -104,7 +104,7 @@ export class Deliveries {
     if (webhook === null || delivery === null || delivery.state === "succeeded") return [];
     if (!webhook.isEnabled) return [storeOutcome(deliveryId, { state: "cancelled" })];
     if (webhook.cooldownUntil !== null && webhook.cooldownUntil > now())
-      throw new LaterError(webhook.cooldownUntil, "The endpoint has failed and rests.");
+      throw new LaterError(webhook.cooldownUntil, "The endpoint is in a cooldown after failures.");
     // After a rest, one request shows whether the endpoint works again.
     if (webhook.failures >= FAILURES_BEFORE_REST && !isProbe) return this.#probes.run(webhookId, () => this.#run(input, context, true));
     const answer = await this.send(tenantId, webhook, delivery.entry, signal);

@@ -56,7 +56,7 @@ export async function createRecovery(accounts: Accounts, email: string, now: num
 
 /**
  * Removes the links of an account to users of providers, and ends the sessions that began there. The next user who signs in with the
- * address, verified by their provider, gets the account. Runs in a command on the gateway's host.
+ * address, verified by their provider, gets the account. Runs in a command on the gateway's machine.
  *
  * @returns null if there is no account with this address
  */
@@ -77,7 +77,7 @@ export async function unlinkAccount(accounts: Accounts, email: string): Promise<
 
 /**
  * Gives an account a placeholder for its address, so that somebody else can have an account with that address, and ends its sessions.
- * Runs in a command on the gateway's host.
+ * Runs in a command on the gateway's machine.
  *
  * @returns null if there is no account with this address
  */

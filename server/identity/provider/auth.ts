@@ -129,7 +129,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
                 subject: "Reset your password",
                 text: (await mayResetByEmail(database.store, user.id))
                   ? `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nPasskeys and two-factor authentication stay as they are. If you did not ask for it, ignore this message.\n`
-                  : `Your account uses single sign-on, and cannot get a password by email. Sign in at your company:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
+                  : `Your account uses single sign-on, and cannot get a password by email. Sign in with single sign-on:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
               }),
           }),
     },
@@ -245,7 +245,7 @@ function providerOf(context: { readonly path?: string; readonly params?: unknown
 /** Sends mail without waiting for its delivery: the time of an answer must not tell who has an account. */
 function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (mail: Email) => void {
   return (mail) => {
-    send(mail).catch((error: Error) => onProblem("error", `A mail could not be sent: ${error.message}`));
+    send(mail).catch((error: Error) => onProblem("error", `An email could not be sent: ${error.message}`));
   };
 }
 

@@ -240,7 +240,7 @@ function notSignedIn(): APIError {
 function ownSignInRequired(): APIError {
   return new APIError("FORBIDDEN", {
     code: "OWN_SIGN_IN_REQUIRED",
-    message: "You have signed in at your company. Sign in with a password or a passkey for this.",
+    message: "This is not possible after single sign-on. Sign in with a password or a passkey.",
   });
 }
 

@@ -19,7 +19,7 @@ export async function weaknessOf(password: string, email: string): Promise<strin
   const text = password.toLowerCase();
   const [name = ""] = email.toLowerCase().split("@");
   if (new Set(text).size < DIFFERENT) return "The password repeats a few characters. Use several words.";
-  if (COMMON.some((start) => text.startsWith(start))) return "The password begins like the ones that are tried first. Use several words.";
+  if (COMMON.some((start) => text.startsWith(start))) return "The password starts like a common password. Use several words.";
   if (name.length > 3 && text.startsWith(name)) return "The password begins with your email address. Use several words.";
   if (await isBreached(password)) return "The password consists of some that are known from breaches. Use several random words.";
   return null;

@@ -12,7 +12,7 @@ const LINKS = `(
   UNION ALL SELECT user_id, issuer, sub, NULL FROM former_link
 ) AS links`;
 
-const FOREIGN_ADDRESS = "The provider may only sign in people whose mail domain was confirmed for its tenant.";
+const FOREIGN_ADDRESS = "The provider may only sign in people whose email domain was confirmed for its tenant.";
 
 /**
  * Lets the library call `SsoAccounts.resolve`, which it does only with a database that has transactions. Its own are turned off, and

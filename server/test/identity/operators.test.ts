@@ -87,7 +87,7 @@ test("mail domains are confirmed, listed and removed", async () => {
   expect(await operator(gateway, "domains", "list")).toMatchObject({
     code: 0,
     output: "",
-    errors: expect.stringContaining("No mail domains"),
+    errors: expect.stringContaining("No email domains"),
   });
   expect(await operator(gateway, "domains", "confirm", "Acme.example")).toMatchObject({ code: 0, output: "" });
   expect(await operator(gateway, "domains", "confirm", "acme.example")).toMatchObject({ code: 0, errors: /already/ });
@@ -146,7 +146,7 @@ test("whoever repeats an accepted request is answered the same, unless they were
 test.each([
   [["invite", "--tenant", "other"], 1, 'There is no tenant "other". Choose one with --tenant: main.'],
   [["invite", "--data-dir", "/nowhere"], 1, "There is no data of a gateway in /nowhere"],
-  [["domains", "confirm", "ada@acme.example"], 1, '"ada@acme.example" is not a mail domain.'],
+  [["domains", "confirm", "ada@acme.example"], 1, '"ada@acme.example" is not an email domain.'],
   [["domains", "confirm", "acme.example", "--tenant", "../main"], 1, 'There is no tenant "../main".'],
   [["domains", "confirm"], 2, "DOMAIN is missing."],
   [["domains", "add"], 2, "Unknown command: operator domains add."],

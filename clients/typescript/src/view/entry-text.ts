@@ -31,7 +31,7 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "session.settings_changed": "set the agent's options in the session",
   "session.queue_changed": "changed the queued turns of the session",
   "turn.started": "started a turn in the session",
-  "turn.steered": "guided a turn in the session",
+  "turn.steered": "steered a turn in the session",
   "turn.completed": "completed a turn in the session",
   "turn.stopped": "stopped a turn in the session",
   "turn.withdrawn": "withdrew a turn in the session",
@@ -43,7 +43,7 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "member.joined": "joined.",
   "member.added": "added the member",
   "member.role_changed": "changed the role of",
-  "member.email_changed": "got another email address.",
+  "member.email_changed": "got a new email address.",
   "member.removed": "removed the member",
   "member.signed_in": "signed in.",
   "member.signed_out": "signed out.",
@@ -95,7 +95,7 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "automation.deleted": "deleted the automation",
   "automation_run.created": "added a run of the automation",
   "automation_run.started": "started a run of the automation",
-  "automation_run.waiting": "waits for a decision about a run of the automation",
+  "automation_run.waiting": "is waiting for approval of a run of the automation",
   "automation_run.decided": "made a decision about a run of the automation",
   "automation_run.succeeded": "completed a run of the automation",
   "automation_run.failed": "failed to complete a run of the automation",
@@ -127,9 +127,9 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "notification.all_read": "read all notifications",
   "notification.closed": "closed notifications",
   "access.denied": "was denied",
-  "job.dead": "gave up the job",
+  "job.dead": "gave up on the job",
   "job.cancelled": "cancelled the job",
-  "job.retried": "ran the job again:",
+  "job.retried": "retried the job",
 };
 
 /** Describes an entry for people. Types of newer gateways are described by their names. Pure. */

@@ -110,7 +110,7 @@ test("a server that fails takes only its own tools with it", async () => {
     isError: true,
     text: expect.stringContaining("The MCP server local did not run the tool"),
   });
-  expect((await call("local_picture", {})).text).toBe("The MCP server local has ended. Go on without its tools.");
+  expect((await call("local_picture", {})).text).toBe("The MCP server local has ended. Continue without its tools.");
   expect((await call("list_files", {})).isError).toBe(false);
 });
 

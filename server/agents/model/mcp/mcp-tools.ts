@@ -89,7 +89,7 @@ export class McpTools implements ToolSource {
   }
 
   async #call(connection: McpConnection, name: string, input: Record<string, unknown>, { signal }: ToolRun): Promise<ToolOutcome> {
-    if (!connection.isOpen) throw new ToolFailure(`The MCP server ${connection.name} has ended. Go on without its tools.`);
+    if (!connection.isOpen) throw new ToolFailure(`The MCP server ${connection.name} has ended. Continue without its tools.`);
     const result = await connection.call(name, input, signal).catch((error: unknown) => {
       throw new ToolFailure(`The MCP server ${connection.name} did not run the tool: ${reasonOf(error)}`);
     });

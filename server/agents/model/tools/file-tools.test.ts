@@ -63,9 +63,9 @@ test("long files are read in parts that fit the model", async () => {
   await writeFile(join(root, "long"), Array.from({ length: 100 }, (_, index) => `line ${index + 1}\n`).join(""));
   await writeFile(join(root, "wide"), "😀".repeat(200));
   const first = await call("read_file", { path: "long" });
-  expect(first.text).toMatch(/^line 1\nline 2\n(?:line \d+\n)*line 13\n\n\[Lines 1 to 13 of 100. Read on at line 14.]$/);
+  expect(first.text).toMatch(/^line 1\nline 2\n(?:line \d+\n)*line 13\n\n\[Lines 1 to 13 of 100. Continue at line 14.]$/);
   expect((await call("read_file", { path: "long", line: 99 })).text).toBe("line 99\nline 100\n");
-  expect((await call("read_file", { path: "long", line: 5, limit: 1 })).text).toBe("line 5\n\n[Lines 5 to 5 of 100. Read on at line 6.]");
+  expect((await call("read_file", { path: "long", line: 5, limit: 1 })).text).toBe("line 5\n\n[Lines 5 to 5 of 100. Continue at line 6.]");
   expect((await call("read_file", { path: "long", line: 101 })).text).toBe("[The file has only 100 lines.]");
   expect((await call("read_file", { path: "wide" })).text).toMatch(/^😀{50}\n\n\[Line 1 is too long/u);
 });

@@ -42,7 +42,7 @@ export class Permissions {
     signal.throwIfAborted();
     if (optionId === SESSION) await this.#state.change({ allowed: [...this.#allowed, keyOf(needed)].slice(-MAX_REMEMBERED) });
     else if (optionId !== ONCE) {
-      throw new ToolFailure("The user rejected this. Do not try the same in another way. Go on without it, or ask what to do.");
+      throw new ToolFailure("The user rejected this. Do not try the same in another way. Continue without it, or ask what to do.");
     }
   }
 

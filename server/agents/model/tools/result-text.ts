@@ -19,7 +19,7 @@ export function excerptOf(text: string, first: number, limit: number, units: num
   if (first > Math.max(total, 1)) return { text: "", note: `The file has only ${total} lines.` };
   if (rest.length <= units) {
     const last = first + countLines(rest) - 1;
-    return { text: rest, note: last < total ? `Lines ${first} to ${last} of ${total}. Read on at line ${last + 1}.` : "" };
+    return { text: rest, note: last < total ? `Lines ${first} to ${last} of ${total}. Continue at line ${last + 1}.` : "" };
   }
   const cut = rest.lastIndexOf("\n", units - 1) + 1;
   if (cut === 0) {
@@ -29,7 +29,7 @@ export function excerptOf(text: string, first: number, limit: number, units: num
     };
   }
   const last = first + countLines(rest.slice(0, cut)) - 1;
-  return { text: rest.slice(0, cut), note: `Lines ${first} to ${last} of ${total}. Read on at line ${last + 1}.` };
+  return { text: rest.slice(0, cut), note: `Lines ${first} to ${last} of ${total}. Continue at line ${last + 1}.` };
 }
 
 /** Adds a note for the model below a text. */

@@ -9,7 +9,7 @@ export const listDomains: OperatorCommand = async ({ platform, tenant }, { tenan
   const isWanted = tenantId === null ? () => true : (of: string) => of === tenant(tenantId);
   const domains = (await new EmailDomains(platform, Date.now).list()).filter((domain) => isWanted(domain.tenantId));
   const json = domains.map(({ confirmedAt, ...domain }) => ({ ...domain, confirmedAt: new Date(confirmedAt).toISOString() }));
-  if (domains.length === 0) return { text: "", notice: "No mail domains. Confirm one with: diminuendo operator domains confirm", json };
+  if (domains.length === 0) return { text: "", notice: "No email domains. Confirm one with: diminuendo operator domains confirm", json };
   return { text: columns([["TENANT", "DOMAIN"], ...domains.map((one) => [one.tenantId, one.domain])]), notice: "", json };
 };
 
@@ -35,6 +35,6 @@ export const removeDomain: OperatorCommand = async ({ platform, tenant }, { argu
 
 function domainOf(text: string): string {
   const domain = normalizeDomain(text);
-  if (domain === null) throw new CommandFailure(`${JSON.stringify(text)} is not a mail domain. An example is acme.example.`);
+  if (domain === null) throw new CommandFailure(`${JSON.stringify(text)} is not an email domain. An example is acme.example.`);
   return domain;
 }

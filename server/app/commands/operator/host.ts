@@ -68,7 +68,7 @@ function openPlatform(layout: Layout): OpenDatabase {
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     const remedy = "Start it with this version once.";
-    throw new CommandFailure(`The gateway that used ${layout.root} last has another version than this command. ${remedy}`);
+    throw new CommandFailure(`The gateway that used ${layout.root} last has a different version than this command. ${remedy}`);
   }
 }
 

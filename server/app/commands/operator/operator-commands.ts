@@ -34,14 +34,14 @@ export const recover: OperatorCommand = async (host, { argument: email }) => {
   const create = (accounts: Accounts) => createRecovery(accounts, email, Date.now());
   const { userId, token, expiresAt } = await changeAccount(host, email, "account.recovery_created", create);
   const link = `${publicUrl}/reset-password#${token}`;
-  const notice = `Pass this link on to ${JSON.stringify(email)}. It sets a new password, removes passkeys and codes, and signs all devices out. It works once, for 24 hours.`;
+  const notice = `Pass this link on to ${JSON.stringify(email)}. It sets a new password, removes passkeys and two-factor authentication, and signs all devices out. It works once, for 24 hours.`;
   return { text: link, notice, json: { link, userId, expiresAt: new Date(expiresAt).toISOString() } };
 };
 
 /** Removes the links of an account to users of providers. */
 export const unlink: OperatorCommand = async (host, { argument: email }) => {
   const { userId } = await changeAccount(host, email, "account.unlinked", (accounts) => unlinkAccount(accounts, email));
-  const notice = `The next person whose company's provider reports ${JSON.stringify(email)} as verified gets this account, with its roles.`;
+  const notice = `The next person whose single sign-on provider reports ${JSON.stringify(email)} as verified gets this account, with its roles.`;
   return { text: "", notice, json: { userId, unlinked: true } };
 };
 

@@ -77,7 +77,7 @@ export class ArchiveImport {
     if (isZip(path)) await this.#openZip();
     else this.#openConversations([{ name, size: statSync(path).size, read: () => readFilePieces(path) }]);
     if (!hasRoom(this.#context.staging.files, this.#bytes)) {
-      throw new TransferError(`The gateway has no room for the ${this.#bytes} bytes of the file. Ask its operator for more disk space.`);
+      throw new TransferError(`The gateway has no disk space for the ${this.#bytes} bytes of the file. Ask its operator to free some.`);
     }
     return this.#sessions;
   }

@@ -83,7 +83,7 @@ class SessionImport {
 
   #recordOf(id: string, described: ArchivedSession): SessionRecord {
     const { name, agentType, projectId, metadata, archived, cwd = null, repository, createdBy, emptyFolders, baseline } = described;
-    if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID is not that in the name of the entry.");
+    if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID does not match the name of the entry.");
     for (const path of emptyFolders) checkPath(this.#names.workspace + path);
     for (const { path } of baseline) checkRecordedPath(path);
     const stored = this.#entries.find(this.#names.baseline)?.size ?? 0;

@@ -28,7 +28,7 @@ export const roles: ArchivePart<"roles"> = {
       if (!by.hasRecentSignIn)
         throw new TransferError("Roles require a recent sign-in, and no API key. Sign in, and import the file again.");
       for (const permission of permissions) requirePermission(membership, permission);
-      if (++count > LIMITS.ownRoles) throw new TransferError(`The tenant has ${LIMITS.ownRoles} roles of its own already.`);
+      if (++count > LIMITS.ownRoles) throw new TransferError(`The tenant has ${LIMITS.ownRoles} custom roles already.`);
       return () => store.write(tenantId, { name, description, permissions }, null, by.origin);
     };
   },

@@ -63,5 +63,5 @@ test("a repository that is too large is rejected, also if cloning it is quick", 
 test("without git on the machine, the reason says so", async () => {
   const { options } = await prepared();
   vi.stubEnv("PATH", "/nowhere");
-  await expect(clone(options)).rejects.toThrow("Git is not installed on the gateway's host.");
+  await expect(clone(options)).rejects.toThrow("Git is not installed on the gateway's machine.");
 });

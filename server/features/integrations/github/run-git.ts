@@ -64,6 +64,6 @@ async function start(command: Parameters<typeof ProcessGroup.start>[0]): Promise
     return await ProcessGroup.start(command);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    throw new GitError("Git is not installed on the gateway's host. Install it, and try again.");
+    throw new GitError("Git is not installed on the gateway's machine. Install it, and try again.");
   }
 }

@@ -36,7 +36,7 @@ export class LinearApi {
     const [error] = errorsIn(body);
     if (error === undefined && status === 200 && isRecord(body)) return body["data"];
     const { type, message } = error ?? { type: "unknown", message: `status ${status}` };
-    if (status >= 500 || PASSING.has(type)) throw new LinearError(`Linear refuses a request: ${message}`);
+    if (status >= 500 || PASSING.has(type)) throw new LinearError(`Linear cannot handle a request now: ${message}`);
     throw new RejectedError(`Linear rejects a request: ${message}`);
   }
 }

@@ -15,7 +15,7 @@ export class SlackError extends Error {
   readonly code: string;
 
   constructor(method: string, code: string) {
-    super(`Slack refuses ${method}: ${code}.`);
+    super(`Slack cannot handle ${method} now: ${code}.`);
     this.code = code;
   }
 }

@@ -26,7 +26,7 @@ export class SlackFiles {
     const response = await this.#fetch(url, { headers: { authorization: `Bearer ${this.#token}` } });
     // Without the permission to read files, Slack answers with its sign-in page.
     const isPage = response.headers.get("content-type")?.startsWith("text/html") === true && mimeType !== "text/html";
-    if (response.status !== 200 || isPage) throw new RejectedError(`Slack does not give the file: status ${response.status}.`);
+    if (response.status !== 200 || isPage) throw new RejectedError(`Downloading the file from Slack failed: status ${response.status}.`);
     return Buffer.from(await response.arrayBuffer());
   }
 }

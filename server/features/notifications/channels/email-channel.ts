@@ -40,8 +40,8 @@ export class EmailChannel implements Channel {
     try {
       await this.#sendMail(emailOf(address, message, publicUrl));
     } catch (error) {
-      warn(to.tenantId, "", "a mail with a notification failed", error);
-      throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server does not accept the mail. The log of the gateway has its answer.");
+      warn(to.tenantId, "", "sending a notification email failed", error);
+      throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server rejected the email. The gateway's log has its response.");
     }
     return 1;
   }

@@ -36,8 +36,8 @@ export function emailOf(to: string, { entry, answer }: Message, url: string): Em
     { label: kind === "request" ? "See everything" : "Open", href: `${root}/${pageOf(subject)}` },
   ];
   const notes = [
-    ...(answerUrl === null ? [] : ["The answers are for you alone, so do not forward this mail. They work for 24 hours."]),
-    `You can choose which mails you get: ${root}/settings/notifications`,
+    ...(answerUrl === null ? [] : ["The answers are for you alone, so do not forward this email. They work for 24 hours."]),
+    `You can choose which emails you get: ${root}/settings/notifications`,
   ];
   return {
     to,

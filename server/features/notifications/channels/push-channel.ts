@@ -82,7 +82,7 @@ export class PushChannel implements Channel {
         body: new Uint8Array(body),
       });
       if (!response.ok && !GONE.has(response.status)) {
-        warn(to.tenantId, "", "a push service has refused a message", new Error(`Status ${response.status}.`));
+        warn(to.tenantId, "", "a push service rejected a message", new Error(`Status ${response.status}.`));
       }
       return response.status;
     } catch (error) {

@@ -95,5 +95,5 @@ function answerOf({ post, request }: OpenRequest, { choice, text }: FormAnswer):
 }
 
 function invalidLink(): GatewayError {
-  return new GatewayError("NOT_FOUND", "The link is not valid any more. Links in mails work for 24 hours.");
+  return new GatewayError("NOT_FOUND", "The link is not valid any more. Links in emails work for 24 hours.");
 }

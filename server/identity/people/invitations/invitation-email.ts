@@ -26,7 +26,7 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
   if (mail === null) return null;
   return async (invitation) => {
     // Otherwise the address in the link comes from the request, and could be that of another site.
-    if (publicUrl === null) throw new Error("Mail contains links to the gateway. Set PUBLIC_URL to its address.");
+    if (publicUrl === null) throw new Error("Emails contain links to the gateway. Set PUBLIC_URL to its address.");
     const { emailSender } = await import("../../provider/email.ts");
     const { promise: late, reject } = Promise.withResolvers<never>();
     const timer = setTimeout(() => reject(new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`)), PATIENCE_MS);

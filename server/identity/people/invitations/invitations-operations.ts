@@ -59,7 +59,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
       await this.#mail({ email, inviter: ownEmail || userId, tenantId, role, expiresAt, link });
       return true;
     } catch (error) {
-      call.log.warn({ error }, "mail of an invitation failed");
+      call.log.warn({ error }, "sending an invitation email failed");
       return false;
     }
   }

@@ -59,7 +59,7 @@ export class MembersService implements MembersHandlers<Call> {
   /** @throws GatewayError INVALID_MESSAGE if there is no such role */
   async #customGrant(name: string, { membership }: Call): Promise<RoleGrant> {
     const role = await this.#options.roles.read(membership.tenantId, name);
-    if (role === null) throw invalidField("/customRole", "must be a role of the tenant's own");
+    if (role === null) throw invalidField("/customRole", "must be a custom role");
     return customGrant(name, role.permissions);
   }
 

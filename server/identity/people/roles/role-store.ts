@@ -74,7 +74,7 @@ export class RoleStore {
       after: { permissions: role.permissions },
     });
     const [written] = await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
-    if (written === 0) throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.ownRoles} roles of its own already. Delete one first.`);
+    if (written === 0) throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.ownRoles} custom roles already. Delete one first.`);
   }
 
   /** Deletes a role unless a member has it. Returns whether it was deleted. */

@@ -156,7 +156,7 @@ describe("what is refused", () => {
   const INVALID = "INVALID_MESSAGE";
 
   test("a prompt with nothing in it", () => {
-    const nothing = [INVALID, [{ path: "/prompt", message: "must have something in it" }]];
+    const nothing = [INVALID, [{ path: "/prompt", message: "must not be empty" }]];
     expect(refusal()).toEqual(nothing);
     expect(refusal(text(""), text(""))).toEqual(nothing);
   });

@@ -86,7 +86,7 @@ class PromptReader {
   read(): TurnPrompt {
     const contents = this.#contents();
     const text = this.#text + contents || (this.#attachments.length > 0 ? FILES_ONLY : "");
-    if (text === "") throw invalidField("/prompt", "must have something in it");
+    if (text === "") throw invalidField("/prompt", "must not be empty");
     this.#check(text);
     return { text, attachments: this.#attachments };
   }

@@ -75,7 +75,7 @@ export class ConversationImport {
     }
     if (this.format !== null) return;
     throw new TransferError(
-      `The file is no archive of Diminuendo, and has no conversations of ChatGPT or Claude. ${this.#firstDefect}`.trim(),
+      `The file is not a Diminuendo archive, and has no ChatGPT or Claude conversations. ${this.#firstDefect}`.trim(),
     );
   }
 
