@@ -33,7 +33,7 @@ interface Waiter {
   reject: (error: StorageError) => void;
 }
 
-/** A section such as a turn or deletion. It can be rejected if the commit fails, as no client has been told about it yet. */
+/** A section such as a turn or deletion. It can be rejected if the commit fails, as no client has been notified of it yet. */
 interface RejectableDraft extends Waiter {
   draft: SectionDraft;
 }

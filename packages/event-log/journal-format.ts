@@ -2,7 +2,7 @@ import { crc32 } from "node:zlib";
 import { headerLength, writeHeader } from "./text-frame.ts";
 
 /*
- * A journal is a sequence of batches. A batch contains what one event-loop tick committed, of all logs:
+ * A write-ahead log is a sequence of batches. A batch contains what one event-loop tick committed, of all logs:
  *
  *   u32 length of the body, u32 CRC-32 of the body, body
  *
@@ -31,7 +31,7 @@ export type SectionKind = (typeof SECTION)[keyof typeof SECTION];
 /** Kind of the sections with the events of a log. */
 export type EventSection = typeof SECTION.events | typeof SECTION.roomEvents;
 
-/** A section read from the journal. */
+/** A section read from the write-ahead log. */
 export interface Section {
   kind: SectionKind;
   tenantId: string;
@@ -98,7 +98,7 @@ export function encodeBatch(drafts: readonly SectionDraft[]): EncodedBatch {
   return { bytes, payloads };
 }
 
-/** Encodes sections that were read from the journal as a batch. */
+/** Encodes sections that were read from the write-ahead log as a batch. */
 export function encodeSections(sections: readonly Section[]): Buffer {
   const total = sections.reduce((sum, { tenantId, payload }) => sum + SECTION_HEADER + tenantId.length + payload.length, BATCH_HEADER);
   const bytes = Buffer.allocUnsafeSlow(total);
@@ -129,7 +129,7 @@ function writeBatchHeader(bytes: Buffer): void {
   bytes.writeUInt32LE(crc32(bytes.subarray(BATCH_HEADER)), 4);
 }
 
-/** Result of decoding a part of a journal. */
+/** Result of decoding a part of a write-ahead log. */
 export interface DecodedBatches {
   sections: Section[];
   /** Number of bytes decoded. The next batch starts there. */
@@ -140,7 +140,7 @@ export interface DecodedBatches {
 
 /**
  * Decodes all complete batches. An incomplete one at the end has not been written completely yet, or never will be because the writer
- * was killed. In both cases no client was told of it.
+ * was killed. In both cases no client was notified of it.
  */
 export function decodeBatches(bytes: Buffer): DecodedBatches {
   const sections: Section[] = [];

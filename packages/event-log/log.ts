@@ -7,7 +7,7 @@ export class Log {
   /** UUID, unique among all logs. */
   readonly id: string;
   readonly tenantId: string;
-  /** Kind of its sections in the journal. */
+  /** Kind of its sections in the write-ahead log. */
   readonly kind: EventSection;
   readonly #events: EventLog;
   #lastSeq: number;

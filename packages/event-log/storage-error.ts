@@ -6,7 +6,7 @@ export type StorageFailure =
   | "delayed"
   /** PostgreSQL does not answer, or the gateway has left its cluster. A change may have taken effect. */
   | "away"
-  /** A database or the journal is corrupt. */
+  /** A database or the write-ahead log is corrupt. */
   | "corrupt"
   /** The writer has to check and migrate the database before it can be read. */
   | "outdated"

@@ -2,7 +2,7 @@ import { wellFormedJson } from "./well-formed-json.ts";
 
 /**
  * Text frames of RFC 6455 as sent by a server: final, unmasked, uncompressed. An event is encoded once, when it is appended to its log.
- * The same bytes are written to the journal and to every socket.
+ * The same bytes are written to the write-ahead log and to every socket.
  */
 
 const FIN_TEXT = 0x81;

@@ -34,14 +34,14 @@ test("an empty file is an empty text, and one character is one", () => {
   expect(decodeText(Buffer.from("7"), "a")).toBe("7");
 });
 
-test("a legacy code page is refused with the line and the remedy", () => {
+test("a legacy code page is rejected with the line and the remedy", () => {
   expect(refusal(Buffer.from('{\n  "a": 1,\n  "title": "Caf\xe9"\n}\n', "latin1"))).toBe(
     "a.json, line 3 is not UTF-8. The file seems to use a legacy code page, such as Windows-1252. Save it as UTF-8.",
   );
   expect(refusal(Buffer.from("Caf\xe9", "latin1"))).toContain("a.json, line 1 is not UTF-8.");
 });
 
-test("what is no text is refused as such", () => {
+test("what is no text is rejected as such", () => {
   expect(refusal(Buffer.from("ab\ncd\0"))).toBe("a.json, line 2 contains a NUL character, so this is not a text file. Save it as UTF-8.");
   expect(refusal(Buffer.from([0xff, 0xfe, 0x00, 0xd8]))).toBe("a.json is not valid UTF-16. Save it as UTF-8.");
 });

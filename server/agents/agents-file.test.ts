@@ -37,7 +37,7 @@ test("a file is read from where it is", async () => {
   expect(await readAgentsFile(path)).toEqual({ mine: { runtime: "demo", script: "echo", default: false } });
 });
 
-test("a file is read as editors save it, and a legacy code page is refused", async () => {
+test("a file is read as editors save it, and a legacy code page is rejected", async () => {
   const path = join(await temporaryFolder(), "agents.json");
   const text = '// Mine\n{"mine": {"runtime": "demo", "script": "echo", "title": "Café",},}\n';
   for (const bytes of [Buffer.from(`\uFEFF${text}`), Buffer.from(`\uFEFF${text}`, "utf16le")]) {

@@ -264,7 +264,7 @@ test.each(["100", null])("with a grant of %s, a soft limit is recorded once in e
   expect(await recorded()).toHaveLength(4);
 });
 
-test("a ledger that an older version wrote goes on where it is, with the sums of its days", async () => {
+test("a ledger that an older version wrote continues where it is, with the sums of its days", async () => {
   const root = await temporaryFolder();
   const path = new Layout(root).registry(TENANT);
   await mkdir(dirname(path), { recursive: true });

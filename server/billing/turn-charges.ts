@@ -205,7 +205,7 @@ export class TurnCharges {
     account.reserved = (await credits.reserve(account, total, least))?.amount ?? account.reserved;
   }
 
-  /** Reserves credits. Calls `onUnfunded` if that is refused. */
+  /** Reserves credits. Calls `onUnfunded` if that is rejected. */
   async #unlessRefused(account: Account, reserve: () => Promise<void>): Promise<void> {
     const { onUnfunded, warn } = this.#options;
     if (account.isUnfunded) return;

@@ -57,7 +57,7 @@ test(
       clients.push(new BusyClient(sessionId, "words 10 a b c d e f g h", anyUrl));
     }
     onTestFinished(async () => void (await Promise.all(clients.map((client) => client.stop()))));
-    // On a busy machine, any gateway can miss its beats. A supervisor starts it again.
+    // On a busy machine, any gateway can miss its heartbeats. A supervisor starts it again.
     const supervising = setInterval(() => {
       for (const { gateway } of nodes) if (gateway.hasEnded) gateway.restart().catch(() => undefined);
     }, 200);

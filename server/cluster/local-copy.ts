@@ -7,9 +7,9 @@ import type { Change, JournalScope, SqlValue, WriterCalls } from "../core/storag
 export interface LocalCopy {
   /** Calls a function of the writer thread. */
   write<Name extends keyof WriterCalls>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]>;
-  /** Returns the end of the journal. */
+  /** Returns the end of the write-ahead log. */
   position(): JournalPosition;
-  /** Adds an encoded batch to the journal. */
+  /** Adds an encoded batch to the write-ahead log. */
   commit(batch: Buffer): Promise<void>;
   applyJournal(scope: JournalScope): Promise<void>;
   query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]>;

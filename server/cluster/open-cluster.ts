@@ -34,7 +34,7 @@ export interface OpenClusterOptions {
   readonly onFault: FaultListener;
 }
 
-/** Maximum number of connections to PostgreSQL, beside those for beats and notifications. */
+/** Maximum number of connections to PostgreSQL, beside those for heartbeats and notifications. */
 const CONNECTIONS = 8;
 /** Time for which a gateway that starts waits for PostgreSQL, in ms. */
 const START_MS = 30_000;

@@ -23,7 +23,7 @@ export interface SuccessionOptions {
 /** The things that a gateway has from the last one on its data folder. */
 export interface InheritedState {
   readonly hosts: GuardedHosts;
-  /** Of the sessions that have an agent in a host. */
+  /** Of the sessions that have an agent in an agent host. */
   readonly claims: readonly Claim[];
 }
 
@@ -41,7 +41,7 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
   const links = await holdHosts(sockets, formerLineage);
   try {
     const keys = [...links.values()].flatMap(({ former }) => [...former.keys()].map(sessionKey));
-    // Kills also the hosts that have lost their socket.
+    // Kills also the agent hosts that have lost their socket.
     const spared = keys.length === 0 ? [] : [...links.keys()].map((name) => hostMarker(formerLineage, name));
     if (formerId !== id) killProcessesOf(hostMarker(formerLineage), spared);
     if (formerId !== id) await membership.succeed(formerId, keys);
@@ -65,7 +65,7 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
   }
 }
 
-/** Connects to the hosts, which then hold their agents. Kills the agents of those that do not answer. */
+/** Connects to the agent hosts, which then hold their agents. Kills the agents of those that do not answer. */
 async function holdHosts(sockets: HostSockets, lineage: string): Promise<Map<string, HostLink>> {
   const links = new Map<string, HostLink>();
   const hold = async (name: string) => {

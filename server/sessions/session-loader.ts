@@ -100,7 +100,7 @@ export class SessionLoader {
     return row;
   }
 
-  /** Deletes the forks that an earlier process has begun. Nobody was told of them. */
+  /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */
   async #deleteIncomplete(tenantId: string): Promise<void> {
     const { storage, log, warn } = this.#options;
     const sql = "SELECT id FROM sessions WHERE is_copying = 1";

@@ -79,9 +79,9 @@ export class TurnControl {
   }
 
   /**
-   * Sets the host that serves file and terminal requests for a turn. No-op if the turn has ended.
+   * Sets the tool client that serves file and terminal requests for a turn. No-op if the turn has ended.
    *
-   * The caller must ensure that the host belongs to the user who started the turn. If another user steers the turn or answers one of
+   * The caller must ensure that the tool client belongs to the user who started the turn. If another user steers the turn or answers one of
    * its requests, the gateway serves files and terminals for the rest of the turn, so that no user can run commands on another user's
    * machine.
    */
@@ -89,7 +89,7 @@ export class TurnControl {
     this.#hosts.set(turnId, host);
   }
 
-  /** Removes a host from a turn. No-op if the turn has a different host. */
+  /** Removes a tool client from a turn. No-op if the turn has a different tool client. */
   releaseHost(turnId: string, host: TurnHost): void {
     this.#hosts.release(turnId, host);
   }

@@ -285,7 +285,7 @@ test("a thought has one start, its chunks and one end with the whole text; an em
 });
 
 test.each([["crashes", (agents: ScriptedAgents) => agents.crash(), "AGENT_FAILED", "error"]])(
-  "an agent that %s fails its turn, and its session goes on with the next one",
+  "an agent that %s fails its turn, and its session continues with the next one",
   async (_name, misbehave, code, status) => {
     const { agents, client, sessionId } = await joined();
     const { turnId } = await run(client, sessionId);

@@ -76,7 +76,7 @@ test("uploaded files reach the agent on every way in, and outlive their deletion
   expect(await download(second, copied?.[1]?.url)).toEqual(LARGE);
 });
 
-test("a turn with a file that does not exist, or belongs to another tenant, is refused and does not run", async () => {
+test("a turn with a file that does not exist, or belongs to another tenant, is rejected and does not run", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const form = new FormData();
   form.append("file", new Blob(["secret"]), "a.txt");

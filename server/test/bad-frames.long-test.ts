@@ -32,7 +32,7 @@ test.each([
   ["half a surrogate pair in an escape", create("\\ud800"), "INVALID_JSON"],
   ["one level too deep", Buffer.from(nested(LIMITS.jsonDepth + 1)), "INVALID_JSON"],
   ["a thousand levels too deep", Buffer.from(nested(1000)), "INVALID_JSON"],
-])("%s is refused with the ref and type that can be read, the connection stays, nothing changes", async (_name, frame, code) => {
+])("%s is rejected with the ref and type that can be read, the connection stays, nothing changes", async (_name, frame, code) => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();
   const before = diskState(gateway.dataDir);
@@ -56,7 +56,7 @@ test.each([
     "INVALID_JSON",
   ],
   ["a ref that is half a surrogate pair", Buffer.from('{"type":"ping","ref":"\\udc00"}'), "INVALID_JSON"],
-])("%s is refused without a ref, and the connection stays", async (_name, frame, code) => {
+])("%s is rejected without a ref, and the connection stays", async (_name, frame, code) => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();
   client.sendRaw(frame);

@@ -83,7 +83,7 @@ class Stage {
       .flatMap(({ error, reason }) => [error?.message ?? reason ?? []].flat());
   }
 
-  /** Everything that globex had is there, and goes on. */
+  /** Everything that globex had is there, and continues. */
   async checkGlobex(): Promise<void> {
     const client = await this.connect(this.globex);
     expect((await client.request({ type: "list_sessions" }, "session_list")).sessions).toHaveLength(2);
@@ -107,7 +107,7 @@ async function turnIn(client: TestClient, sessionId: string): Promise<DurableEve
   return client.eventsOf(sessionId);
 }
 
-/** Asks for a WebSocket, and returns the refusal. */
+/** Asks for a WebSocket, and returns the rejection. */
 async function refusedUpgrade(url: string, token: string): Promise<{ status: number | undefined; reply: string }> {
   const socket = new WebSocket(`${url.replace("http", "ws")}/ws`, { headers: { authorization: `Bearer ${token}` } });
   const [, response] = (await once(socket, "unexpected-response")) as [unknown, IncomingMessage];

@@ -42,7 +42,7 @@ async function withStorage<Result>(root: string, use: (storage: Storage) => Prom
 const ledgerOf = (dataDir: string): Promise<{ sum: string; booked: Entry[] }> =>
   withStorage(dataDir, async (storage) => ({ sum: await balance(storage, TENANT), booked: await entries(storage, TENANT) }));
 
-test("a turn that the balance does not cover is refused before any agent is called, and leaves nothing behind", async () => {
+test("a turn that the balance does not cover is rejected before any agent is called, and leaves nothing behind", async () => {
   const [dataDir, catalogue] = [await temporaryFolder(), new PricedCatalogue()];
   await withStorage(dataDir, (storage) => grant(storage, TENANT, "4.999999"));
   const gateway = await startTestGateway({ dataDir, catalogue });

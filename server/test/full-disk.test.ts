@@ -6,7 +6,7 @@ import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 
-onLinux("without room every write is refused and changes nothing, and with room everything goes on", async () => {
+onLinux("without room every write is rejected and changes nothing, and with room everything continues", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const client = await TestClient.connect(gateway.url);
   const sessionId = await client.createSession("echo", { name: "Before" });

@@ -167,7 +167,7 @@ test("nothing that happens in one tenant is heard in another, on sockets and str
   expect(JSON.stringify([eve.heard, stream.heard])).not.toContain("ecret");
 });
 
-test("another tenant's session takes as long to be refused as one that does not exist", async () => {
+test("another tenant's session takes as long to be rejected as one that does not exist", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const ada = await gateway.connect(ADA);
   const foreign = await ada.createSession();

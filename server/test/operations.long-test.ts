@@ -185,7 +185,7 @@ test("whatever happens is counted, once, as what it was", async () => {
 /** In `/ready`: nobody has needed it yet. */
 const NO_STORE = { name: "configuration store", status: "ok", required: false, latencyMs: expect.any(Number) };
 
-onLinux("a disk without room makes the gateway not ready, says so wherever one may look, and takes it back when there is", async () => {
+onLinux("a disk without room makes the gateway not ready, says so wherever one may look, and recovers when there is", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const storage = { name: "storage", status: "ok", required: true, latencyMs: expect.any(Number) };
   const ready = async () => {
@@ -355,7 +355,7 @@ test("the log is a JSON object a line that says whose it is about, and holds no 
   }
 });
 
-test("an issuer of tokens that is not there is said so, and whoever was let in before goes on", async () => {
+test("an issuer of tokens that is not there is said so, and whoever was let in before continues", async () => {
   const issuer = await TestIssuer.start();
   const gateway = await GatewayProcess.start({
     dataDir: await temporaryFolder(),

@@ -126,7 +126,7 @@ const MESSAGES: readonly Ask[] = GATEWAY.messages.flatMap(
   },
 );
 
-/** Calls a method on `/acp` in a connection of its own. */
+/** Calls a method on `/acp` in its own connection. */
 async function callMethod(gateway: TestGateway, token: string, method: string, params: object): Promise<string> {
   const client = await RawClient.initialized(gateway.url);
   await client.call("authenticate", { methodId: "token", _meta: { token } });
@@ -203,7 +203,7 @@ const start = () => startTestGateway({ withTokens: true, verifier });
 
 /** Permissions of the API key, which belongs to an owner. */
 const KEY_PERMISSIONS: readonly Permission[] = ["session:read", "session:create", "file:write", "member:read", "config:read"];
-/** Permissions of the tenant's own role. */
+/** Permissions of the custom role. */
 const OWN_PERMISSIONS: readonly Permission[] = ["session:read", "session:steer", "audit:read", "config:read", "config:manage"];
 
 interface Caller {

@@ -130,7 +130,7 @@ test("a turn that was accepted while its session was being archived begins and e
   expect(accepted).toBeGreaterThan(0);
 });
 
-test("of turns that are asked for at once, one runs, as many wait as the limit says, and one more is refused", async () => {
+test("of turns that are asked for at once, one runs, as many wait as the limit says, and one more is rejected", async () => {
   const { client, sessionId } = await scripted();
   const asked = Array.from({ length: LIMITS.queuedTurns + 2 }, (_, index) =>
     client.ask({ type: "run_turn", sessionId, text: `Turn ${index}`, whenBusy: "queue" }),

@@ -43,7 +43,7 @@ test("as many messages as the limit says are heard, the next one is not, and pin
   expect((await other.request({ type: "list_sessions" }, "session_list")).sessions).toEqual([]);
 });
 
-test("who waits as long as the refusal says is heard, and not a millisecond before", async () => {
+test("who waits as long as the rejection says is heard, and not a millisecond before", async () => {
   freeze();
   const gateway = await startTestGateway();
   const client = await gateway.connect();
@@ -113,7 +113,7 @@ test("a connection that is limited in as many windows in a row as the limit says
   expect(await patient.ask({ type: "ping" })).toMatchObject({ type: "pong" });
 });
 
-test("one window without a limited message, and the count begins anew", async () => {
+test("one window without a limited message, and the count starts over", async () => {
   freeze();
   const gateway = await startTestGateway();
   const client = await gateway.connect();

@@ -17,7 +17,7 @@ async function settled(gateway: TestGateway, client: TestClient): Promise<Record
   return diskState(gateway.dataDir);
 }
 
-/** Asks for what cannot be, and checks that the refusal says so and leaves everything as it was. */
+/** Asks for what cannot be, and checks that the rejection says so and leaves everything as it was. */
 async function refuses(gateway: TestGateway, refusals: readonly [Record<string, unknown>, ErrorCode][], token?: string): Promise<void> {
   const client = await gateway.connect(token);
   const before = await settled(gateway, client);
@@ -31,7 +31,7 @@ async function refuses(gateway: TestGateway, refusals: readonly [Record<string, 
   expect(await settled(gateway, client)).toEqual(before);
 }
 
-test("a session in which nothing runs refuses what needs a turn", async () => {
+test("a session in which nothing runs rejects what needs a turn", async () => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
@@ -44,7 +44,7 @@ test("a session in which nothing runs refuses what needs a turn", async () => {
   ]);
 });
 
-test("a session in which a turn runs refuses what needs it to rest", async () => {
+test("a session in which a turn runs rejects what needs it to rest", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
@@ -60,7 +60,7 @@ test("a session in which a turn runs refuses what needs it to rest", async () =>
   ]);
 });
 
-test("a full queue refuses one more, whether it waits or interrupts", async () => {
+test("a full queue rejects one more, whether it waits or interrupts", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ catalogue: agents.catalogue });
   const [client, watcher] = await Promise.all([gateway.connect(), gateway.connect()]);
@@ -77,7 +77,7 @@ test("a full queue refuses one more, whether it waits or interrupts", async () =
   ]);
 });
 
-test("an answer that does not fit what was asked is refused, and the question stays open", async () => {
+test("an answer that does not fit what was asked is rejected, and the question stays open", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
@@ -101,7 +101,7 @@ test("an answer that does not fit what was asked is refused, and the question st
   await refuses(gateway, [[{ type: "answer_question", sessionId, requestId, optionId: "yes" }, "QUESTION_NOT_FOUND"]]);
 });
 
-test("an archived session refuses turns, however they are asked for", async () => {
+test("an archived session rejects turns, however they are asked for", async () => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
@@ -112,7 +112,7 @@ test("an archived session refuses turns, however they are asked for", async () =
   );
 });
 
-test("files that are not there, lead out, or are not files are refused, in the same way by every message about files", async () => {
+test("files that are not there, lead out, or are not files are rejected, in the same way by every message about files", async () => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
@@ -168,7 +168,7 @@ test("an iteration that a file does not have is ITERATION_NOT_FOUND", async () =
   );
 });
 
-test("members that are there or not, and the last owner, are refused as the contract says", async () => {
+test("members that are there or not, and the last owner, are rejected as the contract says", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   await gateway.connect("acme~ada");
   const refusals: [Record<string, unknown>, ErrorCode][] = [

@@ -63,7 +63,7 @@ test("after a clean end nothing is left to be done at the next start: no journal
   expect(files.filter((name) => name.endsWith(".journal") || name.endsWith("-wal"))).toEqual([]);
 });
 
-test("a configuration that cannot be is refused with every reason, and exit code 78", async () => {
+test("a configuration that cannot be is rejected with every reason, and exit code 78", async () => {
   const starting = GatewayProcess.start({
     dataDir: await temporaryFolder(),
     env: { NODE_ENV: "production", DEV_MODE: "true", PORT: "http" },

@@ -144,7 +144,7 @@ test("a guided turn can still be cancelled", async () => {
   expect(await outcome).toEqual(CANCELLED);
 });
 
-test("what an agent does not want to know any more is answered as cancelled, and its turn goes on", async () => {
+test("what an agent does not want to know any more is answered as cancelled, and its turn continues", async () => {
   const { output, outcome } = await begin("withdraw 50");
   expect(await outcome).toEqual(END);
   expect(output.of("permission")).toHaveLength(1);

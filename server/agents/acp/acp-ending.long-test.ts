@@ -64,14 +64,14 @@ test("an agent that hangs ignores cancelling, and can be killed", async () => {
   expect(await instance.exited).toBeNull();
 });
 
-test("an agent that is let go ends by itself", async () => {
+test("an agent that is released ends by itself", async () => {
   const { instance, notes } = await startTestAgent(["--farewell"]);
   await instance.close();
   expect(await instance.exited).toBeNull();
   expect(notes.map(({ detail }) => detail?.["text"])).toEqual(["farewell"]);
 });
 
-test("an agent that is let go in the middle of a turn is told to cancel first", async () => {
+test("an agent that is released in the middle of a turn is told to cancel first", async () => {
   const { instance, output, outcome } = await begin("work");
   await output.until(() => output.saidText === "working");
   await instance.close();
@@ -177,7 +177,7 @@ test("an agent's output is read at the rate, and takes no memory", async () => {
   expect(process.memoryUsage().rss - before).toBeLessThan(256 * 1024 * 1024);
 });
 
-test("an agent that goes on talking cannot hold its turn open, and what it says later waits for the next", async () => {
+test("an agent that keeps talking cannot hold its turn open, and what it says later waits for the next", async () => {
   let spoke = 0;
   const { instance } = await startTestAgent([], { context: { activityStarted: () => spoke++ } });
   const output = new RecordingOutput();

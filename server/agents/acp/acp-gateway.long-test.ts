@@ -120,7 +120,7 @@ test("stopping a turn that waits for a person settles the question and tells the
   expect(events().filter(({ type }) => type === "approval_resolved")).toMatchObject([{ requestId, approved: false }]);
 });
 
-test("guidance reaches the agent within the turn, and takes back what it had asked", async () => {
+test("guidance reaches the agent within the turn, and withdraws what it had asked", async () => {
   const { client, sessionId, begin, events } = await stage();
   const turnId = await begin("permission");
   const { requestId } = await client.next("permission_requested");
@@ -130,7 +130,7 @@ test("guidance reaches the agent within the turn, and takes back what it had ask
   expect(await client.refusal({ type: "answer_question", sessionId, requestId, optionId: "yes" })).toBe("QUESTION_NOT_FOUND");
 });
 
-test("what an agent asks and takes back does not keep the session waiting", async () => {
+test("what an agent asks and withdraws does not keep the session waiting", async () => {
   const { run, events } = await stage();
   expect(await run("withdraw 20")).toMatchObject({ type: "turn_complete" });
   const states = events().flatMap((event) => (event.type === "session_state" ? [event.status] : []));

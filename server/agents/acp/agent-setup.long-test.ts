@@ -88,7 +88,7 @@ test("a mode and options are set at the agent, and told before that resolves", a
   expect(settings.at(-1)).toMatchObject({ modes: { currentModeId: "auto" }, options: [{ value: "large" }, { value: true }] });
 });
 
-test("an agent that refuses a mode keeps the one that it has, and lives on", async () => {
+test("an agent that rejects a mode keeps the one that it has, and lives on", async () => {
   const { instance, mode, run } = await start({ modes: MODES });
   await expect(instance.setMode?.("broken")).rejects.toMatchObject({ failure: { code: "AGENT_FAILED", message: "The mode is broken." } });
   expect(mode()).toBe("ask");

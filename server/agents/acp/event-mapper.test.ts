@@ -157,7 +157,7 @@ test("what a failed tool shows beside its message is not lost with it", () => {
   ]);
 });
 
-test("what is told of a tool call after its end is ignored", () => {
+test("what is reported of a tool call after its end is ignored", () => {
   expect(map(call({ status: "completed" }), change({ status: "failed" }), call({ status: "completed" }))).toHaveLength(3);
 });
 
@@ -172,7 +172,7 @@ test("tool calls that are left open are ended with the reason, each once", () =>
   expect(output.of("tool_result")).toHaveLength(1);
 });
 
-test("a tool that goes on after its turn keeps its name in the turn in which it ends", () => {
+test("a tool that continues after its turn keeps its name in the turn in which it ends", () => {
   const unfinished: UnfinishedCalls = new Map();
   const [first, between, last] = [mapping(unfinished), mapping(unfinished), mapping(unfinished)];
   first.mapper.update(call({ name: "Build" }));

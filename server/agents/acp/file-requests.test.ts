@@ -82,7 +82,7 @@ test("a file can be written when no turn runs", async () => {
   expect(await readFile(join(root, "a"), "utf8")).toBe("x");
 });
 
-test("what is not there, is too large, or is no text is refused with the reason", async () => {
+test("what is not there, is too large, or is no text is rejected with the reason", async () => {
   const { root } = await workspace();
   await writeFile(join(root, "binary"), Buffer.from([0, 255]));
   await writeFile(join(root, "large"), Buffer.alloc(LIMITS.fileBytes + 1, "x"));

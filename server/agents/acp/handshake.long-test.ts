@@ -85,7 +85,7 @@ test("a program is started from folders with spaces, and what it says before it 
 });
 
 test.each([["--load"], ["--resume"]])(
-  "an agent with %s goes on with its former session, and what it replays is not told again",
+  "an agent with %s continues with its former session, and what it replays is not told again",
   async (flag) => {
     const memory = memoryOf(null);
     const first = await startTestAgent([flag], { context: { memory } });

@@ -36,7 +36,7 @@ test("a file is read from the client, which knows what is not saved yet", async 
   expect(host.asked).toEqual(["read a.txt", "read a.txt 2 1", "read a.txt"]);
 });
 
-test("what the client cannot read is read from the workspace, and what neither has is refused as the client refused it", async () => {
+test("what the client cannot read is read from the workspace, and what neither has is rejected as the client rejected it", async () => {
   const { run, inWorkspace } = await stage(await testHost());
   await writeFile(inWorkspace("mine.txt"), "here");
   expect((await run(readOf(inWorkspace("mine.txt")))).said).toEqual({ content: "here" });
@@ -92,7 +92,7 @@ test.each([
   expect(await readFile(join(outside, "secret.txt"), "utf8")).toBe("secret");
 });
 
-test("a turn without a client of its own reaches none, whoever ran the one before", async () => {
+test("a turn without its own client reaches none, whoever ran the one before", async () => {
   const host = await testHost();
   const { run, inWorkspace, setHost } = await stage(host);
   await run(`write ${inWorkspace("a.txt")} hello`);

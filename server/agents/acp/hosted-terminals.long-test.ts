@@ -114,7 +114,7 @@ test("a terminal of one turn is nobody's in the next, whoever runs that", async 
   expect(bob.asked).toEqual([]);
 });
 
-test("a client that refuses, or goes in the middle, costs the agent an error and nothing else", async () => {
+test("a client that rejects, or goes in the middle, costs the agent an error and nothing else", async () => {
   const host = await testHost();
   const { run, setHost } = await stage({
     ...host,

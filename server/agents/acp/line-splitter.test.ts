@@ -40,12 +40,12 @@ test.each([
   expect(() => lines(new LineSplitter(10), ...cut("x".repeat(11)))).toThrow(LineTooLongError);
 });
 
-test("a line that does not end is refused before it ends", () => {
+test("a line that does not end is rejected before it ends", () => {
   const splitter = new LineSplitter(10);
   lines(splitter, "x".repeat(10));
   expect(() => lines(splitter, "x")).toThrow(LineTooLongError);
 });
 
-test("the limit counts anew with every line", () => {
+test("the limit counts from zero with every line", () => {
   expect(lines(new LineSplitter(3), "abc\nde", "f\nghi\n")).toEqual(["abc", "def", "ghi"]);
 });

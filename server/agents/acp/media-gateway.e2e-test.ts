@@ -30,7 +30,7 @@ async function download(gateway: TestGateway, url = ""): Promise<Buffer> {
   return Buffer.from(await response.arrayBuffer());
 }
 
-test("a picture that fits an event is in it, and a larger one is a file that outlives restart, fork and export", async () => {
+test("an image that fits an event is in it, and a larger one is a file that outlives restart, fork and export", async () => {
   const first = await startTestGateway({ catalogue: catalogue() });
   const client = await first.connect();
   const sessionId = await client.createSession("tester");
@@ -60,7 +60,7 @@ test("a picture that fits an event is in it, and a larger one is a file that out
   expect(await download(second, copy?.url)).toEqual(bytes);
 });
 
-test("on /acp a picture is one, when it is shown and when the session is loaded, and a large one is a link", async () => {
+test("on /acp an image is one, when it is shown and when the session is loaded, and a large one is a link", async () => {
   const gateway = await startTestGateway({ catalogue: catalogue() });
   const editor = await OfficialClient.connect(gateway.url);
   const { sessionId } = await editor.agent.request("session/new", { cwd: "/x", mcpServers: [], _meta: { agentType: "tester" } });
@@ -84,7 +84,7 @@ test("on /acp a picture is one, when it is shown and when the session is loaded,
   expect(shown(other.frames)).toEqual(live);
 });
 
-test("everyone who follows a session sees the pictures that a person sends", async () => {
+test("everyone who follows a session sees the images that a person sends", async () => {
   const gateway = await startTestGateway({ catalogue: catalogue() });
   const editor = await OfficialClient.connect(gateway.url);
   const { sessionId } = await editor.agent.request("session/new", { cwd: "/x", mcpServers: [], _meta: { agentType: "tester" } });

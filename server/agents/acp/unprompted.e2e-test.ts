@@ -54,7 +54,7 @@ test("what it does later is a turn of its own: a person answers it there, and hi
   expect(messages.map(({ role }) => role)).toEqual(["user", "agent", "agent"]);
 });
 
-test("whoever just types the next message is not refused, and does not wait for an agent that only talks", async () => {
+test("whoever just types the next message is not rejected, and does not wait for an agent that only talks", async () => {
   const { client, sessionId, events, unprompted } = await stage();
   const { turnId } = await unprompted("say by the way");
   const next = client.runTurn(sessionId, "say next");

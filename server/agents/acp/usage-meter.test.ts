@@ -63,7 +63,7 @@ test("a cost told earlier in the turn stays when the prompt is answered", () => 
 test.each([
   ["another currency", { amount: 5, currency: "EUR" }, { amount: "5", currency: "EUR" }],
   ["less than before", { amount: 1, currency: "USD" }, { amount: "1", currency: "USD" }],
-])("an agent that counts anew, in %s, is taken by its word", (_, cost, expected) => {
+])("an agent that counts from zero, in %s, is taken by its word", (_, cost, expected) => {
   const meter = new UsageMeter();
   meter.beginTurn();
   meter.context({ used: 1, cost: usd(3) });

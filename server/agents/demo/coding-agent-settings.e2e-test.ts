@@ -114,7 +114,7 @@ test.each(["/hello", "/hello   ", "/helloween", "say /hello Ada", "/planet"])("%
   expect((await play(text, [ALLOW, DISMISS])).of("question")).toHaveLength(1);
 });
 
-test("what the agent cannot be set to is refused, and changes nothing", async () => {
+test("what the agent cannot be set to is rejected, and changes nothing", async () => {
   const { instance, settings } = await start();
   await expect(instance.setMode?.("fast")).rejects.toMatchObject({ failure: { code: "AGENT_FAILED" } });
   await expect(instance.setOption?.("volume", "11")).rejects.toMatchObject({ failure: { code: "AGENT_FAILED" } });

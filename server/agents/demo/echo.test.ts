@@ -48,7 +48,7 @@ test("a cancelled echo ends at once, although the gateway is not ready, and says
   expect(next.saidText).toBe("next");
 });
 
-test.each(["close", "kill"] as const)("%s ends echo in peace, also in the middle of a turn", async (how) => {
+test.each(["close", "kill"] as const)("%s ends echo cleanly, also in the middle of a turn", async (how) => {
   const instance = await startEcho();
   const output = new RecordingOutput();
   output.gate = new Promise(() => undefined);

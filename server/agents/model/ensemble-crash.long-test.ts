@@ -44,7 +44,7 @@ const conversation = (story: string) => [
   { role: "user", content: "Go on" },
 ];
 
-test("after kill -9 of the gateway, the same answer of the model goes on, without another request", async () => {
+test("after kill -9 of the gateway, the same answer of the model continues, without another request", async () => {
   const { client, sessionId, status, end, messages } = await killedDuringStory(true);
   expect(status).toBe("running");
   expect(messages()).toHaveLength(2);

@@ -33,7 +33,7 @@ interface PendingRequest {
   units: number;
 }
 
-/** Sends requests to language models from a thread of its own, which it starts when the first one is sent. */
+/** Sends requests to language models from its own thread, which it starts when the first one is sent. */
 export class ModelClient {
   #worker: Worker | undefined;
   readonly #pending = new Map<number, PendingRequest>();

@@ -20,7 +20,7 @@ async function stage(contextTokens: number) {
   return { gateway, client, sessionId, said };
 }
 
-test("a turn that was taken back is unknown to the model, and a fork knows the conversation up to its beginning", async () => {
+test("a turn that was rewound is unknown to the model, and a fork knows the conversation up to its beginning", async () => {
   const { gateway, client, sessionId, said } = await stage(10_000);
   await client.runTurn(sessionId, "one");
   const { turnId } = await client.runTurn(sessionId, "two");

@@ -115,7 +115,7 @@ export class PodiumInstance implements AgentInstance {
       this.#isWorking = turn.endedBy === "";
       const isReceived = await this.#download(turn.cancelled.aborted);
       this.#turn = null;
-      // An agent that ignores the end of its turn would go on at the user's expense.
+      // An agent that ignores the end of its turn would continue at the user's expense.
       if (turn.cancelled.aborted && turn.endedBy === "" && isReceived) await this.#discard();
     }
   }

@@ -25,7 +25,7 @@ const parentThat = (then: string) => `
   child.stdout.once('data', () => { console.log(child.pid); ${then} });
 `;
 
-test("a program leads a process group of its own", async () => {
+test("a program leads its own process group", async () => {
   const group = await start(STUBBORN);
   await firstLine(group);
   expect(runningInGroup(group.pid)).toEqual([group.pid]);

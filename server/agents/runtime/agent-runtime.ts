@@ -182,7 +182,7 @@ export interface MessageHistory {
   newest(maxBytes: number): Promise<HistoryMessage[]>;
 }
 
-/** The session before the running turn, without turns that were taken back. All methods fail if the log cannot be read. */
+/** The session before the running turn, without turns that were rewound. All methods fail if the log cannot be read. */
 export interface Conversation extends MessageHistory {
   /** Returns the events after `afterSeq` in their order; only the latest ones if all of them exceed `maxBytes`. */
   events(afterSeq: number, maxBytes: number): Promise<ConversationEvent[]>;

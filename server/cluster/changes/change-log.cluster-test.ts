@@ -136,7 +136,7 @@ test("a transaction whose answer was lost takes effect once", async () => {
   expect([await counted(gateway), await stored()]).toEqual([3, 3]);
 });
 
-test("a gateway applies the migration of a newer one, and goes on", async () => {
+test("a gateway applies the migration of a newer one, and continues", async () => {
   const cluster = await startTestCluster();
   const { cluster: older } = await cluster.start();
   await count(older);

@@ -123,7 +123,7 @@ export class ChangeLog {
 
   /** Looks for new rows in the background. */
   poll(): void {
-    // The database reports that it is away, and the next beat polls again.
+    // The database reports that it is away, and the next heartbeat polls again.
     if (this.#isFollowing) this.sync().catch(() => undefined);
   }
 
@@ -211,7 +211,7 @@ export class ChangeLog {
 
   async #notify(): Promise<void> {
     const { id, database } = this.#options;
-    // Others also poll with each beat.
+    // Others also poll with each heartbeat.
     await database.once({ name: "notify", text: "SELECT pg_notify($1, $2)" }, [CHANNEL, id]).catch(() => undefined);
     await new Promise((resolve) => setTimeout(resolve, NOTIFY_MS));
   }

@@ -71,7 +71,7 @@ test("a statement that waits for a connection survives a file of TLS or a passwo
   expect(await answer).toEqual([{ one: 1 }]);
 });
 
-test("a turn, the beats, notifications and accounts go on after the password was rotated", async () => {
+test("a turn, the heartbeats, notifications and accounts continue after the password was rotated", async () => {
   const { cluster, role, file, env, url, disconnect } = await startWithRole();
   const gateway = await cluster.start({ env });
   const accounts = new PostgresAccounts(url);

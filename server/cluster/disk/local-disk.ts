@@ -16,7 +16,7 @@ const PROBES_BYTES = 64 * BLOCK.length;
 const ROOM_BYTES = 4 * PROBES_BYTES;
 
 /**
- * Knows whether the disk of this gateway is full. A commit to PostgreSQL cannot be taken back, so the disk is probed before each: what
+ * Knows whether the disk of this gateway is full. A commit to PostgreSQL cannot be undone, so the disk is probed before each: what
  * this gateway could not add to its copies is rejected, and changes nothing.
  */
 export class LocalDisk {

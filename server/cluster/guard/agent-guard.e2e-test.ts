@@ -41,7 +41,7 @@ async function startFamily(): Promise<number[]> {
 }
 
 describe.runIf(process.platform === "linux")("the guard of agents", () => {
-  test("holds all processes of an agent and no other, lets them continue with the next beat, and ends them", async () => {
+  test("holds all processes of an agent and no other, lets them continue with the next heartbeat, and ends them", async () => {
     const { guard, confirm } = install();
     const bystander = spawn("sleep", ["100"]);
     onTestFinished(() => void bystander.kill());

@@ -17,7 +17,7 @@ const MAX_CHECK_MS = 100;
 export interface AgentGuardOptions {
   /** ID of the gateway, or of the agent host. It marks the processes. */
   readonly id: string;
-  /** Time after a confirmed beat before which no other gateway takes over, in ms. */
+  /** Time after a confirmed heartbeat before which no other gateway takes over, in ms. */
   readonly takeoverMs: number;
   /** Time after which held processes are killed, in ms. A hundred times `takeoverMs` by default. */
   readonly killAfterMs?: number;
@@ -64,7 +64,7 @@ export class AgentGuard implements WorkGuard {
     return this.#changed.promise;
   }
 
-  /** Lets work run until a time of `performance.now()`. Call it after each confirmed beat. */
+  /** Lets work run until a time of `performance.now()`. Call it after each confirmed heartbeat. */
   permit(until: number): void {
     this.permitUntil(deadlineAt(until));
   }
@@ -92,7 +92,7 @@ export class AgentGuard implements WorkGuard {
     };
   }
 
-  /** Kills all processes before it returns, and holds all other work for good. Resolves when the guard process has exited. */
+  /** Kills all processes before it returns, and holds all other work permanently. Resolves when the guard process has exited. */
   async end(): Promise<void> {
     this.#isEnded = true;
     this.#answered();

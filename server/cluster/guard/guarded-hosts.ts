@@ -19,7 +19,7 @@ export interface GuardedHostsOptions {
   readonly inherited: ReadonlyMap<string, HostLink>;
 }
 
-/** The agent hosts of a gateway in a cluster. Each has a guard of its own, which lets its agents work only for as long as this permits. */
+/** The agent hosts of a gateway in a cluster. Each has its own guard, which lets its agents work only for as long as this permits. */
 export class GuardedHosts implements HostKeeper {
   readonly sockets: HostSockets;
   readonly inherited: ReadonlyMap<string, HostLink>;
@@ -75,7 +75,7 @@ export class GuardedHosts implements HostKeeper {
     return true;
   }
 
-  /** Ends all hosts with their agents. On systems with `/proc`, they are killed before this returns. */
+  /** Ends all agent hosts with their agents. On systems with `/proc`, they are killed before this returns. */
   async end(): Promise<void> {
     const hasHosts = this.#links.size > 0 || this.areHandedOver;
     this.#state = "ended";

@@ -129,7 +129,7 @@ async function startVictim(takeoverMs: number): Promise<Victim> {
 
 /** Waits until a gateway has taken a session over, and starts a turn. */
 async function continueOn(next: ClusterGateway, sessionId: string, text: string): Promise<TestClient> {
-  // Silence counts only while the next gateway beats steadily itself, which a busy machine would delay.
+  // Silence counts only while the next gateway sends steady heartbeats itself, which a busy machine would delay.
   const others = () => next.cluster.membership.refresh().then(() => next.cluster.others);
   await expect.poll(others, PATIENCE).toEqual([]);
   const client = await next.connect();

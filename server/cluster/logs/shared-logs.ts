@@ -101,7 +101,7 @@ export class SharedLogs {
     });
   }
 
-  /** Stores a commit of the event log, and adds it to the local journal. See `SharedStorage.commit`. */
+  /** Stores a commit of the event log, and adds it to the local write-ahead log. See `SharedStorage.commit`. */
   async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
     const { changes, local, disk, fence } = this.#options;
     await disk.check().catch((error: unknown) => {

@@ -6,7 +6,7 @@ const IS_GONE = "is gone";
 const ASK_MS = 1000;
 
 /**
- * Lets a gateway that cannot store its beats find out from the others that it is gone. Otherwise its clients would wait on their open
+ * Lets a gateway that cannot store its heartbeats find out from the others that it is gone. Otherwise its clients would wait on their open
  * connections until it reaches PostgreSQL again, though their sessions have moved.
  */
 export function askOthersWhileSilent(cluster: Cluster): void {

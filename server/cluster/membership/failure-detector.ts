@@ -2,27 +2,27 @@
  * Decides when a gateway declares another one gone, and until when its own agents may work. Pure: times are milliseconds on the
  * monotonic clock of one gateway, and are never compared with those of another.
  *
- * A gateway holds its agents two thirds of its takeover time after it has sent its last stored beat. Another gateway sees that beat only
- * after it was sent, waits for the whole takeover time, and names the beat in its accusation, which fails if there is a newer one. So
- * the agents are held first unless one clock runs half as fast again as the other.
+ * A gateway holds its agents two thirds of its takeover time after it has sent its last stored heartbeat. Another gateway sees that
+ * heartbeat only after it was sent, waits for the whole takeover time, and names the heartbeat in its accusation, which fails if there is a
+ * newer one. So the agents are held first unless one clock runs half as fast again as the other.
  */
 
-/** The last beat of a gateway. */
+/** The last heartbeat of a gateway. */
 export interface Heartbeat {
   readonly id: string;
   readonly count: number;
   readonly takeoverMs: number;
 }
 
-/** Knowledge of a gateway about the beats of the others. */
+/** Knowledge of a gateway about the heartbeats of the others. */
 export interface DetectorState {
   /** Time of the last answer of the database. */
   readonly answeredAt: number;
-  /** By gateway: its last beat, and the time since which no newer one was seen. */
+  /** By gateway: its last heartbeat, and the time since which no newer one was seen. */
   readonly seen: ReadonlyMap<string, { readonly count: number; readonly since: number }>;
 }
 
-/** The answer to a beat of this gateway. */
+/** The answer to a heartbeat of this gateway. */
 export interface HeartbeatResult {
   readonly sentAt: number;
   readonly receivedAt: number;
@@ -32,7 +32,7 @@ export interface HeartbeatResult {
 
 export interface DetectorStep {
   readonly watch: DetectorState;
-  /** Gateways to declare gone, unless they have a newer beat by then. */
+  /** Gateways to declare gone, unless they have a newer heartbeat by then. */
   readonly accused: readonly Heartbeat[];
   /** Gateways that have become gone since the last answer. */
   readonly gone: readonly string[];
@@ -40,23 +40,23 @@ export interface DetectorStep {
 
 const MAX_INTERVAL_MS = 500;
 
-/** Returns the time between two beats. */
+/** Returns the time between two heartbeats. */
 export function heartbeatInterval(takeoverMs: number): number {
   return Math.min(takeoverMs / 12, MAX_INTERVAL_MS);
 }
 
-/** Returns the time until which agents may work. @param sentAt time at which the last stored beat was sent */
+/** Returns the time until which agents may work. @param sentAt time at which the last stored heartbeat was sent */
 export function worksUntil(sentAt: number, takeoverMs: number): number {
   return sentAt + (takeoverMs * 2) / 3;
 }
 
-/** Returns the time after which the answer to a beat counts as lost. */
+/** Returns the time after which the answer to a heartbeat counts as lost. */
 export function answerTime(takeoverMs: number): number {
   return takeoverMs / 3;
 }
 
 /**
- * Whether a gateway may let the agents in a host of its predecessor work again. A permit counts for the whole host.
+ * Whether a gateway may let the agents in an agent host of its predecessor work again. A permit counts for the whole agent host.
  *
  * @param inherited sessions whose claims have passed from the predecessor to this gateway, without another owner in between
  */
@@ -75,7 +75,7 @@ export function answered(watch: DetectorState, { sentAt, receivedAt, beats }: He
   const accused: Heartbeat[] = [];
   for (const beat of beats) {
     const known = watch.seen.get(beat.id);
-    // After a failover of the database, nobody has beaten. Time counts only while this gateway could beat itself.
+    // After a failover of the database, nobody has sent a heartbeat. Time counts only while this gateway could send heartbeats itself.
     const isSteady = receivedAt - watch.answeredAt <= answerTime(beat.takeoverMs);
     const since = isSteady && known?.count === beat.count ? known.since : receivedAt;
     seen.set(beat.id, { count: beat.count, since });

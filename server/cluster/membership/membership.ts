@@ -24,12 +24,12 @@ export function connectionName(id: string): string {
   return `diminuendo ${id}`;
 }
 
-/** Sends the beats of this gateway, knows the others, and declares those gone that are silent. */
+/** Sends the heartbeats of this gateway, knows the others, and declares those gone that are silent. */
 export class Membership {
   /** Returns the number of the first row of `changes` that this gateway still needs. */
   neededPosition: () => number = () => 0;
   readonly #options: MembershipOptions;
-  /** Connections of its own, so that no other statement delays a beat. */
+  /** Dedicated connections, so that no other statement delays a heartbeat. */
   readonly #database: Database;
   readonly #listeners = {
     confirmed: [] as ((sentAt: number) => void)[],
@@ -59,7 +59,7 @@ export class Membership {
     return this.#members;
   }
 
-  /** Time at which the last stored beat was sent, on the clock of `performance.now()`. */
+  /** Time at which the last stored heartbeat was sent, on the clock of `performance.now()`. */
   get confirmedAt(): number {
     return this.#confirmedAt;
   }
@@ -69,7 +69,7 @@ export class Membership {
     return worksUntil(this.#confirmedAt, this.#options.takeoverMs);
   }
 
-  /** Calls a listener whenever a beat was stored, with the time at which it was sent, on the clock of `performance.now()`. */
+  /** Calls a listener whenever a heartbeat was stored, with the time at which it was sent, on the clock of `performance.now()`. */
   onConfirmed(listener: (sentAt: number) => void): void {
     this.#listeners.confirmed.push(listener);
   }
@@ -83,14 +83,14 @@ export class Membership {
     this.#listeners.gone.push(listener);
   }
 
-  /** Registers this gateway, and begins to beat. */
+  /** Registers this gateway, and starts its heartbeat. */
   async join(): Promise<void> {
     const { self, version, takeoverMs } = this.#options;
     await this.#database.query(JOIN, [self.id, self.address, version, takeoverMs]);
     await this.refresh();
   }
 
-  /** Adds a gateway that has joined, before the next beat shows it. */
+  /** Adds a gateway that has joined, before the next heartbeat shows it. */
   add(peer: Peer): void {
     if (this.#members.some(({ id }) => id === peer.id)) return;
     const member = { ...peer, draining: false };
@@ -98,14 +98,14 @@ export class Membership {
     this.#setMembers([...this.#members, member]);
   }
 
-  /** Beats now. Resolves when `members` is current, or the beat has failed. */
+  /** Sends a heartbeat now. Resolves when `members` is current, or the heartbeat has failed. */
   async refresh(): Promise<void> {
     await this.#beating;
     await this.#sendHeartbeatOnce();
   }
 
   /**
-   * Declares the gateway gone that has used this data folder on this host before. Call it only if its process has ended.
+   * Declares the gateway gone that has used this data folder on this machine before. Call it only if its process has ended.
    *
    * @param keys of its claims that this gateway inherits, unless it is gone already
    */
@@ -127,7 +127,7 @@ export class Membership {
     this.#stop();
   }
 
-  /** Beats no more. The next gateway on this data folder has the takeover time to succeed this one. */
+  /** Stops the heartbeat. The next gateway on this data folder has the takeover time to succeed this one. */
   awaitSuccessor(): void {
     this.#stop();
   }
@@ -193,10 +193,10 @@ export class Membership {
     for (const listener of this.#listeners.change) listener();
   }
 
-  /** A failure is repeated after the next beat. */
+  /** A failure is repeated after the next heartbeat. */
   async #accuse({ id, count }: Heartbeat): Promise<void> {
     const { self, log } = this.#options;
-    // One at a time, so that a connection is left for the beats.
+    // One at a time, so that a connection is left for the heartbeats.
     if (this.#isAccusing) return;
     this.#isAccusing = true;
     try {

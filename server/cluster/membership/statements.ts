@@ -8,7 +8,7 @@ export const JOIN = `
   )
   INSERT INTO beats (gateway) SELECT id FROM joined`;
 
-/** Stores a beat. Returns all gateways that are not gone; none if this one is. Parameters: ID, position in the table `changes`. */
+/** Stores a heartbeat. Returns all gateways that are not gone; none if this one is. Parameters: ID, position in the table `changes`. */
 export const HEARTBEAT: Prepared = {
   name: "beat",
   text: `
@@ -17,8 +17,8 @@ export const HEARTBEAT: Prepared = {
 };
 
 /**
- * Declares a gateway gone. Waits for its appends; none follows. Parameters: its ID, its last beat or null for any, ID of the accuser or
- * null.
+ * Declares a gateway gone. Waits for its appends; none follows. Parameters: its ID, its last heartbeat or null for any, ID of the accuser
+ * or null.
  */
 export const DECLARE_GONE = `
   WITH silent AS (DELETE FROM beats WHERE gateway = $1 AND count = coalesce($2, count) RETURNING gateway, at)

@@ -15,7 +15,7 @@ import { DECLARE_GONE } from "../membership/statements.ts";
 import { openCluster } from "../open-cluster.ts";
 import { withDatabase } from "./with-database.ts";
 
-/** Time in which a running gateway beats several times, in ms. */
+/** Time in which a running gateway sends several heartbeats, in ms. */
 const WATCH_MS = 2000;
 
 /** Invalidate the cursors of rooms and of configuration. Revisions skip those that clients may have seen after the backup. */

@@ -6,7 +6,7 @@ import type { Cluster } from "../cluster.ts";
 import { Coalesced } from "../coalesced.ts";
 import { CLUSTER_FILE } from "../files-folder.ts";
 
-/** Age of the last stored beat from which on PostgreSQL is asked again, in ms. */
+/** Age of the last stored heartbeat from which on PostgreSQL is asked again, in ms. */
 const HEARTBEAT_MS = 2000;
 
 /** Checks what a gateway of a cluster depends on, and reports it as metrics. */
@@ -21,13 +21,17 @@ export class ClusterHealth {
     const gauge = (name: string, help: string, read: () => number) => metrics.addGauge(`diminuendo_cluster_${name}`, help, read);
     gauge("gateways", "Gateways that are not known to be gone, including this one.", () => cluster.membership.members.length);
     gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.keys.length);
-    gauge("beat_age_seconds", "Time since this gateway sent its last heartbeat that PostgreSQL has stored.", () => this.#heartbeatAge / 1000);
+    gauge(
+      "beat_age_seconds",
+      "Time since this gateway sent its last heartbeat that PostgreSQL has stored.",
+      () => this.#heartbeatAge / 1000,
+    );
     gauge("change_position", "Number of the last shared change that this gateway has applied.", () => cluster.changes.position);
     cluster.onGone(metrics.addCounter("diminuendo_cluster_ended_gateways_total", "Other gateways that were lost or shut down."));
   }
 
   /**
-   * Checks that PostgreSQL commits. A beat proves it, whereas a query also succeeds while a synchronous standby is missing.
+   * Checks that PostgreSQL commits. A heartbeat proves it, whereas a query also succeeds while a synchronous standby is missing.
    *
    * @throws GatewayError
    */

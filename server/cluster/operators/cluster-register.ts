@@ -34,7 +34,7 @@ const KIND = "split_part(key, '/', 1)";
 const SUBJECT = `${KIND} AS kind, substr(key, length(${KIND}) + 2) AS id, nullif(tenant_id, '') AS "tenantId"`;
 const IS_SHOWN = `key NOT LIKE '${LOCK}/%'`;
 
-/** A gateway counts as silent after a third of its takeover time, or 2 seconds if that is shorter: it has then missed four beats. */
+/** A gateway counts as silent after a third of its takeover time, or 2 seconds if that is shorter: it has then missed four heartbeats. */
 const GATEWAYS = `
   SELECT id, ${nameOf("gateways")} AS name, address, version,
     CASE WHEN at < now() - least(takeover_ms / 3, 2000) * interval '1 ms' THEN 'silent' WHEN draining THEN 'draining' ELSE 'serving' END AS state,

@@ -14,7 +14,7 @@ const SILENCE_MS = 45_000;
 /** Time that a client has to read the last packets of the owner, in ms. */
 const CLOSE_MS = 2000;
 
-/** Passes the packets of a Socket.IO client to the owner of its rooms, and back. The owner serves it like a client of its own. */
+/** Passes the packets of a Socket.IO client to the owner of its rooms, and back. The owner serves it like its own client. */
 export class SocketIoBridge {
   readonly #client: EngineSocket;
   readonly #owner: WebSocket;

@@ -16,7 +16,7 @@ export class BusyClient {
   /** ID of each acknowledged turn, by its `clientTurnId`. */
   readonly acknowledged = new Map<string, string>();
   readonly problems: string[] = [];
-  /** Whether it pauses longer between turns, which saves processor time while a test only waits. */
+  /** Whether it pauses longer between turns, which saves CPU time while a test only waits. */
   isSlow = false;
   readonly #url: () => string;
   readonly #text: string;

@@ -24,7 +24,7 @@ export interface TestCluster {
   spawn(env?: Record<string, string>, options?: Partial<GatewayProcessOptions>): Promise<GatewayProcess>;
   /** Returns the ID that a gateway has in the cluster. */
   idOf(gateway: ClusterGateway | GatewayProcess): Promise<string>;
-  /** Declares a gateway gone, as others do after `TAKEOVER_TIME`. They notice it with their next beat. */
+  /** Declares a gateway gone, as others do after `TAKEOVER_TIME`. They notice it with their next heartbeat. */
   declareGone(gateway: ClusterGateway | GatewayProcess): Promise<void>;
   /** Runs a statement in the database. Values of the type `bigint` are texts. */
   query<Row>(sql: string, params?: readonly unknown[]): Promise<Row[]>;

@@ -58,7 +58,7 @@ test("a run works in a session of another gateway: it ends, is cancelled, and fo
   expect(await until(worker, "succeeded", third)).toMatchObject({ answer: "Again", sessionId });
 });
 
-test("a drain gives a run back while its turn goes on, and a run that no gateway has is cancelled with its turn", async () => {
+test("a drain gives a run back while its turn continues, and a run that no gateway has is cancelled with its turn", async () => {
   const agents = new ScriptedAgents();
   const { cluster, owner, worker } = await startTwoGateways({ catalogue: agents.catalogue });
   const body = { name: "Review", prompt: "Go", agentType: "scripted", session: "own" };
@@ -146,7 +146,7 @@ test("a decision at one gateway wakes the workflow on another, and each planned 
   expect(times).toEqual([...new Set(times)]);
 });
 
-test("the run of a gateway that is killed goes on elsewhere, in the same session", async () => {
+test("the run of a gateway that is killed continues elsewhere, in the same session", async () => {
   const cluster = await startTestCluster();
   const [killed, client] = await cluster.spawn().then(async (gateway) => [gateway, await TestClient.connect(gateway.url)] as const);
   const { id } = await ask<Automation>(killed, "POST", "/automations", { name: "Greet", prompt: "/hello Ada", agentType: "coding-agent" });

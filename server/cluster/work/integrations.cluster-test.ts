@@ -51,7 +51,7 @@ test("one gateway is connected to Slack, works with sessions of the other, and i
   await expect.poll(() => other.cluster.claims.has("integration/acme/slack"), PATIENT).toBe(false);
 });
 
-test("a clone goes on where its session does, and hooks of Linear arrive at any gateway, also after a drain", async () => {
+test("a clone continues where its session does, and hooks of Linear arrive at any gateway, also after a drain", async () => {
   const [linear, github] = await Promise.all([MockLinear.start(), MockGithub.start()]);
   linear.addPerson("ada", "ada@example.com");
   const { cluster, worker, owner } = await startTwoGateways({ config });

@@ -4,7 +4,7 @@ import { startMailServer } from "../../test/fixtures/mail-server.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { ADA, ask, BEHIND_MS, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
 
-test("a request on one gateway is told once by another: in inboxes, by mail, by webhook and in the journal, and its link answers", async () => {
+test("a request on one gateway is told once by another: in inboxes, by email, by webhook and in the journal, and its link answers", async () => {
   const [mails, endpoint] = await Promise.all([startMailServer(), Endpoint.start()]);
   mails.accept();
   const mail = { smtpUrl: mails.url, from: "gateway@example.com" };

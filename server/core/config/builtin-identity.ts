@@ -6,13 +6,13 @@ import { type Env, oneOf } from "./variables.ts";
 export interface BuiltinIdentityConfig {
   /** URL at which people reach the gateway, without a trailing slash. */
   readonly publicUrl: string;
-  /** Mail server; null to send no mail. */
+  /** Mail server; null to send no email. */
   readonly smtpUrl: string | null;
-  /** Sender of mail. */
+  /** Sender of email. */
   readonly mailFrom: string;
   /** Whether everybody may create an account, and joins the first tenant with a confirmed address. */
   readonly isOpen: boolean;
-  /** Private addresses and ranges in which sign-in providers of companies may be. */
+  /** Private addresses and ranges in which single sign-on providers may be. */
   readonly providerNetworks: readonly string[];
 }
 

@@ -14,7 +14,7 @@ export interface ClusterConfig {
   readonly peerPort: number;
   /** URL at which other gateways reach this one; null if it follows from host and port. */
   readonly peerUrl: string | null;
-  /** Time without a beat after which other gateways take over, in ms. */
+  /** Time without a heartbeat after which other gateways take over, in ms. */
   readonly takeoverMs: number;
 }
 

@@ -1,13 +1,13 @@
 import type { Env } from "./variables.ts";
 
-/** The mail server by which the gateway sends mail. */
+/** The mail server by which the gateway sends email. */
 export interface EmailConfig {
   readonly smtpUrl: string;
   /** Sender. */
   readonly from: string;
 }
 
-/** Reads `SMTP_URL` and `MAIL_FROM`. Returns null if the gateway sends no mail. */
+/** Reads `SMTP_URL` and `MAIL_FROM`. Returns null if the gateway sends no email. */
 export function readEmailConfig(env: Env, problems: string[]): EmailConfig | null {
   const { SMTP_URL: smtpUrl, PUBLIC_URL: publicUrl = "", MAIL_FROM: from } = env;
   if (!smtpUrl) return null;

@@ -11,7 +11,7 @@ export interface IdentityConfig extends AuthenticationConfig {
   autoJoinRole: Role | null;
   /** The gateway's own identity provider; null if people sign in elsewhere, or not at all. */
   builtinIdentity: BuiltinIdentityConfig | null;
-  /** Null if the gateway sends no mail. */
+  /** Null if the gateway sends no email. */
   mail: EmailConfig | null;
 }
 

@@ -21,7 +21,7 @@ export interface JobDraft<Input> {
   readonly dedupeKey?: string;
   /** Jobs of a lane run one after the other, in the order in which they were added. */
   readonly lane?: string;
-  /** User on whose behalf the job runs, and who is told if it fails for good. */
+  /** User on whose behalf the job runs, and who is notified if it fails permanently. */
   readonly userId?: string;
 }
 

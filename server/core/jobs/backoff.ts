@@ -1,7 +1,7 @@
 /** Number of attempts after which a job is dead. With the waits between them, they take 18 to 22 hours. */
 export const MAX_ATTEMPTS = 10;
 
-/** Waits before a dead job is tried again without anybody asking for it, in ms. After the last one, its owner is told. */
+/** Waits before a dead job is tried again without anybody asking for it, in ms. After the last one, its owner is notified. */
 export const REVIVE_AFTER_MS: readonly number[] = [60_000, 10 * 60_000, 60 * 60_000];
 
 const FIRST_MS = 5000;

@@ -50,7 +50,7 @@ test("jobs of a lane run one after the other, in their order, although others ru
   expect(most).toBe(1);
 });
 
-test("a kind of jobs can leave no record of those that are done, and its lanes go on", async () => {
+test("a kind of jobs can leave no record of those that are done, and its lanes continue", async () => {
   const order: string[] = [];
   const { add: transact, jobs } = await openTestJobs([testJob(async (input) => void order.push(input), { removeWhenDone: true })]);
   await transact(...add("one", { lane: "a" }), ...add("two", { lane: "a" }), ...add("three", { lane: "a" }));
@@ -105,7 +105,7 @@ test("a failed job is tried again, and its attempts are counted", async () => {
   expect(attempts).toEqual([1, 2, 3]);
 });
 
-test("a job that failed for good is tried again three times by itself, and then recorded", async () => {
+test("a job that failed permanently is tried again three times by itself, and then recorded", async () => {
   let attempts = 0;
   const opened = await openTestJobs([
     testJob(async () => {
@@ -167,7 +167,7 @@ test("a waiting job can be told to run now, also while it decides to wait", asyn
   expect(attempts).toEqual(["a", "a", "b", "c"]);
 });
 
-test("cancelling a running job aborts it, and refuses its result", async () => {
+test("cancelling a running job aborts it, and rejects its result", async () => {
   const started = Promise.withResolvers<void>();
   const aborted = Promise.withResolvers<unknown>();
   const { add: transact, jobs } = await openTestJobs([

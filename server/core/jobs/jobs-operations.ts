@@ -112,7 +112,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
     return row;
   }
 
-  /** Changes a job, and records that. Decides anew if the job has changed in the meantime. */
+  /** Changes a job, and records that. Decides again if the job has changed in the meantime. */
   async #change(jobId: string, call: Call, type: "job.cancelled" | "job.retried", decide: (row: JobRow, now: number) => JobChange) {
     const { storage, now } = this.#options;
     for (;;) {

@@ -42,7 +42,7 @@ test("spans are sent while the gateway runs, as OTLP says, under the name of the
   expect(collector.spans[0]?.resource).toMatchObject({ "service.name": "gateway-eu", "service.version": manifest.version });
 });
 
-test("a message is a span with its type and its connection, and with its code when it was refused", async () => {
+test("a message is a span with its type and its connection, and with its code when it was rejected", async () => {
   const collector = await Collector.start();
   const gateway = await start(collector.url);
   const { client } = await runTurn(gateway.url);
@@ -95,7 +95,7 @@ test("a turn is a span from its start to its end, with whose it is, and an error
   expect(turns[2]?.durationMs).toBeGreaterThan(lasted * 0.5);
 });
 
-test("a request is a span of its route that goes on with the caller's trace", async () => {
+test("a request is a span of its route that continues with the caller's trace", async () => {
   const collector = await Collector.start();
   const gateway = await start(collector.url);
   const { client, sessionId } = await runTurn(gateway.url);

@@ -62,6 +62,6 @@ test.each([
   ["acme%2Eexample", null],
   [" acme.example", null],
   ["", null],
-])("the mail domain %j is stored as %j", (text, domain) => {
+])("the email domain %j is stored as %j", (text, domain) => {
   expect(normalizeDomain(text)).toBe(domain);
 });

@@ -3,7 +3,7 @@ import type { Origin } from "../storage/journal-entry.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
 
-/** A mail domain that an operator has confirmed to belong to the company of a tenant. */
+/** An email domain that an operator has confirmed to belong to the company of a tenant. */
 export interface ConfirmedDomain {
   readonly tenantId: string;
   /** In lower case, with non-ASCII labels in Punycode. */
@@ -18,13 +18,13 @@ const DOMAIN = /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+(?!\d+$)[a-z0-9]([a-z0-9
 /** Characters that the conversion to ASCII takes for parts of a URL, and removes. */
 const OF_URLS = /[\s/?#@:\\%]/;
 
-/** Returns a mail domain in the form in which it is stored; null if the text is none. */
+/** Returns an email domain in the form in which it is stored; null if the text is none. */
 export function normalizeDomain(text: string): string | null {
   const domain = OF_URLS.test(text) ? "" : domainToASCII(text);
   return domain.length <= MAX_DOMAIN_LENGTH && DOMAIN.test(domain) ? domain : null;
 }
 
-/** Mail domains of tenants. Subdomains are domains of their own. */
+/** Email domains of tenants. Subdomains are separate domains. */
 export class EmailDomains {
   readonly #database: PlatformDatabase;
   readonly #now: () => number;
@@ -41,7 +41,7 @@ export class EmailDomains {
     return (await this.#database.query<{ domain: string }>(sql, [tenantId])).map(({ domain }) => domain);
   }
 
-  /** Whether the domain of a mail address is confirmed for a tenant. */
+  /** Whether the domain of an email address is confirmed for a tenant. */
   async covers(tenantId: string, email: string): Promise<boolean> {
     const domain = normalizeDomain(email.slice(email.lastIndexOf("@") + 1));
     return email.includes("@") && domain !== null && (await this.confirmedDomains(tenantId)).includes(domain);

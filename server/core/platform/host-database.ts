@@ -3,7 +3,7 @@ import type { OpenDatabase } from "../storage/database-pool.ts";
 import type { SqlValue, Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 
-/** Access of a command on the gateway's host to `platform.db`, whether the gateway is running or not. */
+/** Access of a command on the gateway's machine to `platform.db`, whether the gateway is running or not. */
 export class HostDatabase implements PlatformDatabase {
   readonly #database: OpenDatabase;
 

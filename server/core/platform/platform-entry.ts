@@ -36,5 +36,5 @@ export function platformEvent(origin: Origin, draft: DraftOf<PlatformJournalData
   return eventEntry<PlatformJournalData>(origin, draft, time);
 }
 
-/** Origin of changes by commands on the gateway's host, where nobody signs in. */
+/** Origin of changes by commands on the gateway's machine, where nobody signs in. */
 export const BY_HOST: Origin = { actor: "operator:host", address: null, correlationId: null };

@@ -43,7 +43,7 @@ export interface Membership {
   readonly userId: string;
   readonly tenantId: string;
   readonly email: string;
-  /** Predefined role; for a role of the tenant's own, the one that comes closest. */
+  /** Predefined role; for a custom role, the closest one. */
   readonly role: Role;
   /** The member who calls, or who owns the API key. Compare members, not memberships, to tell whether two callers are the same user. */
   readonly member: Member;

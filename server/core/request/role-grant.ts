@@ -3,7 +3,7 @@ import type { Permission, Role } from "../../../generated/gateway/types.ts";
 
 /** A role with its permissions. */
 export interface RoleGrant {
-  /** Name of a predefined role, or of one of the tenant's own. */
+  /** Name of a predefined role, or of a custom role. */
   readonly name: string;
   /** The role itself if it is predefined. Otherwise the most privileged predefined one that grants nothing beyond it, else `viewer`. */
   readonly predefined: Role;
@@ -20,7 +20,7 @@ export function predefinedGrant(role: Role): RoleGrant {
   return { name: role, predefined: role, permissions: new Set(PERMISSIONS_OF[role]) };
 }
 
-/** Returns a role of the tenant's own with its permissions. */
+/** Returns a custom role with its permissions. */
 export function customGrant(name: string, permissions: readonly Permission[]): RoleGrant {
   const granted = new Set(permissions);
   // Only members with the role `owner` count as owners.

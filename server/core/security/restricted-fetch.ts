@@ -54,7 +54,7 @@ export function restrictedRequest(networks: readonly string[], resolve: Resolve 
   return async (url, options) => {
     const addresses = await addressesOf(url);
     const connection: https.RequestOptions & Pick<TcpSocketConnectOpts, "autoSelectFamily"> = {
-      // A connection of its own: one that is open may lead to an address that was not checked for this request.
+      // Its own connection: one that is open may lead to an address that was not checked for this request.
       agent: false,
       // Lets Node.js ask for all addresses, whatever its flags are.
       autoSelectFamily: true,

@@ -1,6 +1,6 @@
 import type { SecretOwner } from "./sealed-secrets.ts";
 
-/** A stored secret that can be encrypted anew. */
+/** A stored secret that can be re-encrypted. */
 export interface SealedRecord {
   readonly owner: SecretOwner;
   /** The secret as `SealedSecrets` has encrypted it. */

@@ -51,7 +51,7 @@ test.each(SCHEMES.filter((scheme) => scheme !== "github"))("%s: a signature is v
   }
 });
 
-test.each(SCHEMES)("%s: a repeated delivery is recognized, although it may be signed anew", (scheme) => {
+test.each(SCHEMES)("%s: a repeated delivery is recognized, although it may be signed again", (scheme) => {
   const delivery = (body: string, time: number) => {
     const check = checkSignature(scheme, [SECRET], SIGNERS[scheme](SECRET, body, time), NOW);
     return check.isValid ? check.delivery : "";

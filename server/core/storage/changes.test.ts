@@ -60,7 +60,7 @@ test("a call after a change sees it", async () => {
   await change;
 });
 
-test("the write-ahead log of a registry is emptied while changes go on, and when they pause", async () => {
+test("the write-ahead log of a registry is emptied while changes continue, and when they pause", async () => {
   const { storage, logBytes } = await openRegistry();
   const text = "x".repeat(MB);
   let largest = 0;

@@ -4,7 +4,7 @@ import { findDamage } from "./database-files.ts";
 import { type DatabasePool, labelOf } from "./database-pool.ts";
 import type { WriterCalls } from "./requests.ts";
 
-/** Names of the writer's calls that do not involve the journal. */
+/** Names of the writer's calls that do not involve the write-ahead log. */
 export type DatabaseCall = "transact" | "transactAndRead" | "useSchema" | "trySchema" | "serialize" | "adopt" | "verify" | "remove";
 
 export type DatabaseCalls = { [Name in DatabaseCall]: (request: WriterCalls[Name]["request"]) => WriterCalls[Name]["result"] };

@@ -90,7 +90,7 @@ test("a folder that cannot be moved to the trash is removed in place, and the jo
   expect(stage.registered()).toEqual([other]);
 });
 
-test("a deletion that the registry refuses keeps its originator and the events before it until it is recorded", async () => {
+test("a deletion that the registry rejects keeps its originator and the events before it until it is recorded", async () => {
   const stage = await WriterStage.set();
   const deleted = await stage.session();
   const origin = { actor: "user:ada", address: "127.0.0.1", correlationId: null };

@@ -11,7 +11,7 @@ export interface JournalSection {
   segment: number;
 }
 
-/** Content of the journal at the start of the process. */
+/** Content of the write-ahead log at the start of the process. */
 export interface RecoveredJournal {
   sections: JournalSection[];
   /** Number of bytes that could not be decoded: an unacknowledged commit, or corruption. */
@@ -20,7 +20,7 @@ export interface RecoveredJournal {
 
 const READ_BYTES = 4 * 1024 * 1024;
 
-/** Reads the journal while it is being written. Removes a segment once it is complete and all of its sections were released. */
+/** Reads the write-ahead log while it is being written. Removes a segment once it is complete and all of its sections were released. */
 export class JournalReader {
   readonly #folder: string;
   readonly #onRemoveError: (error: StorageError) => void;
@@ -41,8 +41,8 @@ export class JournalReader {
   }
 
   /**
-   * Reads what earlier processes have left in the journal. Corrupt batches, which a power failure can cause, are saved to a `.damaged`
-   * file for inspection.
+   * Reads what earlier processes have left in the write-ahead log. Corrupt batches, which a power failure can cause, are saved to a
+   * `.damaged` file for inspection.
    */
   recover(): RecoveredJournal {
     const segments = this.segments();
@@ -69,7 +69,7 @@ export class JournalReader {
   /**
    * Yields the sections committed up to a position. Each section is yielded once, even if reading a later one fails.
    *
-   * @throws StorageError if the journal cannot be read
+   * @throws StorageError if the write-ahead log cannot be read
    */
   *read(to: JournalPosition): Generator<JournalSection> {
     while (this.#position.segment < to.segment) {

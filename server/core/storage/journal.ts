@@ -7,14 +7,14 @@ import { segmentName } from "./layout.ts";
 /** Size at which a segment is closed. It is removed once it has been applied to the session databases. */
 const SEGMENT_BYTES = 64 * 1024 * 1024;
 
-/** Position in the journal. */
+/** Position in the write-ahead log. */
 export interface JournalPosition {
   segment: number;
   offset: number;
 }
 
 /**
- * The commit journal. One write to one file commits the events of all sessions in a tick; committing to a thousand databases would take
+ * The write-ahead log. One write to one file commits the events of all sessions in a tick; committing to a thousand databases would take
  * too long. Committed data survives a crash of the process. A background thread applies it to the session databases.
  *
  * Writes use the thread pool, so that a slow disk does not block the event loop.

@@ -19,7 +19,7 @@ export function storeAnswer({ userId, key, begunAt, status, headers, body }: Kep
   return { sql: STORE, params: [status, JSON.stringify(headers), body, userId, key, begunAt] };
 }
 
-/** Like `storeAnswer`, for an answer from the journal, which the registry may have already. */
+/** Like `storeAnswer`, for an answer from the write-ahead log, which the registry may have already. */
 export function storeJournaledAnswer(answer: KeptAnswer): Statement {
   return { ...storeAnswer(answer), sql: STORE_FIRST };
 }

@@ -7,7 +7,7 @@ export type Folders = string | { readonly root: string; readonly shared: { reado
 export class Layout {
   /** For the layout of another thread or process. */
   readonly folders: Folders;
-  /** Folder of the databases and the journal. */
+  /** Folder of the databases and the write-ahead log. */
   readonly root: string;
   /** Folder of all other files. It differs from `root` only in a cluster. */
   readonly files: string;
@@ -193,12 +193,12 @@ export function trashedSession(name: string): { tenantId: string; sessionId: str
 
 const SEGMENT_NAME = /^(\d{8})\.journal$/;
 
-/** Returns the file name of a journal segment. */
+/** Returns the file name of a write-ahead log segment. */
 export function segmentName(segment: number): string {
   return `${String(segment).padStart(8, "0")}.journal`;
 }
 
-/** Returns the number of a journal segment; undefined for other files. */
+/** Returns the number of a write-ahead log segment; undefined for other files. */
 export function segmentNumber(name: string): number | undefined {
   const match = SEGMENT_NAME.exec(name);
   return match ? Number(match[1]) : undefined;

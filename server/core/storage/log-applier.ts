@@ -65,7 +65,7 @@ const CROWDED_BYTES = 256 * 1024;
 const PARKED = "parked.journal";
 
 /**
- * Applies the journal to the session databases, in as few transactions as possible. A corrupt session database does not block other
+ * Applies the write-ahead log to the session databases, in as few transactions as possible. A corrupt session database does not block other
  * sessions: its events are written to `parked.journal` and applied after repair.
  */
 export class LogApplier {
@@ -95,7 +95,7 @@ export class LogApplier {
   }
 
   /**
-   * Applies what earlier processes have left in the journal.
+   * Applies what earlier processes have left in the write-ahead log.
    *
    * @param mayDefer whether the events of many sessions may stay pending as they do in operation, once the registries include them
    */
@@ -107,7 +107,7 @@ export class LogApplier {
     return { nextSegment: this.#journal.nextSegment, unreadableBytes, faults };
   }
 
-  /** Call after the last commit. Removes the journal if it has been applied completely. */
+  /** Call after the last commit. Removes the write-ahead log if it has been applied completely. */
   finish(): void {
     this.#deletions.stop();
     this.#journal.finish();
@@ -116,7 +116,7 @@ export class LogApplier {
   /**
    * Reads what was committed up to a position.
    *
-   * @throws StorageError if the journal cannot be read
+   * @throws StorageError if the write-ahead log cannot be read
    */
   ingest(to: JournalPosition): void {
     try {
@@ -381,7 +381,7 @@ export class LogApplier {
       return;
     }
     if (this.#deletions.has(section.logId)) {
-      // A journal that is read again contains events of the deleted session.
+      // A write-ahead log that is read again contains events of the deleted session.
       this.#journal.release([placed]);
       return;
     }
@@ -402,7 +402,7 @@ export class LogApplier {
     this.#journal.release(this.#take(sessionId));
   }
 
-  /** Removes the pending events of a session from the backlog, and returns them. The journal keeps them until they are released. */
+  /** Removes the pending events of a session from the backlog, and returns them. The write-ahead log keeps them until they are released. */
   #take(sessionId: string): JournalSection[] {
     const backlog = this.#backlogs.get(sessionId);
     if (backlog === undefined) return [];
@@ -411,7 +411,7 @@ export class LogApplier {
     return backlog.sections;
   }
 
-  /** Saves the events of a session to a file beside its corrupt database, so that the journal can be removed. */
+  /** Saves the events of a session to a file beside its corrupt database, so that the write-ahead log can be removed. */
   #park(sessionId: string, backlog: Backlog): void {
     const sections = backlog.sections.map(({ section }) => section);
     appendFileSync(join(this.#layout.sessionData(sessionId), PARKED), encodeSections(sections));

@@ -6,7 +6,7 @@ import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, isUpdate, type Se
 
 const INSERT_TURN = "INSERT OR IGNORE INTO turns (turn_id, client_turn_id, state, body, position) VALUES (?, ?, 'ended', '', ?)";
 
-/** Writes a whole log to a new session database, without the commit journal. All of its turns must have ended. */
+/** Writes a whole log to a new session database, without the write-ahead log. All of its turns must have ended. */
 export class LogLoader {
   readonly #database: OpenDatabase;
   readonly #rows: EventInserter;

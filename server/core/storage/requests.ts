@@ -33,13 +33,13 @@ export type JournalScope = { sessionId: string } | { tenantId: string };
 
 /** Calls to the writer thread, with their request and result types. */
 export interface WriterCalls {
-  /** Applies what earlier processes have left in the journal. */
+  /** Applies what earlier processes have left in the write-ahead log. */
   recover: { request: Record<string, never>; result: { nextSegment: number; unreadableBytes: number } };
   /** Makes changes. Returns the outcome of each. */
   transact: { request: { changes: Change[] }; result: ChangeOutcome[] };
   /** Makes a change. Returns the rows that each of its statements returns. */
   transactAndRead: { request: Change; result: Record<string, SqlValue>[][] };
-  /** Announces new commits in the journal. Returns whether the backlog is small enough for more. */
+  /** Announces new commits in the write-ahead log. Returns whether the backlog is small enough for more. */
   committed: { request: { position: JournalPosition }; result: boolean };
   /** Applies a part of the backlog, so that other calls need not wait for all of it. Returns whether more commits may follow. */
   reduceBacklog: { request: Record<string, never>; result: boolean };

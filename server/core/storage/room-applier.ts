@@ -8,8 +8,8 @@ import type { Layout } from "./layout.ts";
 import { applyRoomSection } from "./room-database.ts";
 
 /**
- * Applies the events of rooms from the journal to the `rooms.db` of their tenants. A corrupt database does not block other tenants: its
- * events are written to a file beside it, and applied after repair.
+ * Applies the events of rooms from the write-ahead log to the `rooms.db` of their tenants. A corrupt database does not block other tenants:
+ * its events are written to a file beside it, and applied after repair.
  */
 export class RoomApplier {
   readonly #pool: DatabasePool;

@@ -69,8 +69,8 @@ export function openRoomLog(database: OpenDatabase, { logId, roomId, since }: Ro
 }
 
 /**
- * Applies a section of the journal, within a transaction. Skips events that the log has had, so that a journal can be applied again, and
- * those of a log that was deleted.
+ * Applies a section of the write-ahead log, within a transaction. Skips events that the log has had, so that a write-ahead log can be
+ * applied again, and those of a log that was deleted.
  */
 export function applyRoomSection(database: OpenDatabase, { logId, firstSeq, payload }: Section): void {
   const log = logOf(database, logId);

@@ -57,8 +57,8 @@ export function identityOf(path: string): string {
 }
 
 /**
- * Applies sections of the journal in one transaction. Skips events that the database already contains, so that a journal can be applied
- * twice.
+ * Applies sections of the write-ahead log in one transaction. Skips events that the database already contains, so that a write-ahead log
+ * can be applied twice.
  *
  * @param rowOf reads or creates the row of the session
  * @throws StorageError `corrupt` if events are missing between the database and a section

@@ -13,7 +13,7 @@ export interface StorageOptions {
   onFault: FaultListener;
 }
 
-/** The threads and the journal of a `Storage`. */
+/** The threads and the write-ahead log of a `Storage`. */
 export interface StorageParts {
   readonly layout: Layout;
   readonly writer: ThreadClient<WriterCalls>;
@@ -24,7 +24,7 @@ export interface StorageParts {
   readonly entryListeners: Set<(tenantId: string) => void>;
 }
 
-/** Starts the threads, and applies what earlier processes have left in the journal. */
+/** Starts the threads, and applies what earlier processes have left in the write-ahead log. */
 export async function startStorage({
   root,
   openDatabases,

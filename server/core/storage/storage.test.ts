@@ -64,7 +64,7 @@ test("events that were only in the journal are available after a restart", async
   const session = new SessionLog(first.log, "acme", id, 0);
   session.append(state);
   await session.whenCommitted(1);
-  // The journal as left by a killed process: the event was not applied.
+  // The write-ahead log as left by a killed process: the event was not applied.
   const [segment = ""] = await readdir(layout.journal);
   const journal = await readFile(join(layout.journal, segment));
   await first.close();

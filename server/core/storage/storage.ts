@@ -22,8 +22,8 @@ const UNANNOUNCED_BYTES = 64 * 1024 * 1024;
 const NOTICE_DELAY_MS = 20;
 
 /**
- * Stores the data of the gateway on disk: a journal for commits, and SQLite databases in two worker threads. Does not block the event
- * loop.
+ * Stores the data of the gateway on disk: a write-ahead log for commits, and SQLite databases in two worker threads. Does not block the
+ * event loop.
  */
 export class Storage {
   readonly layout: Layout;
@@ -52,7 +52,7 @@ export class Storage {
   #lastError = "";
   /** Tenants whose registries are neither opened nor created. */
   readonly #sealed = new Set<string>();
-  /** Settles when the latest write to the journal has ended. */
+  /** Settles when the latest write to the write-ahead log has ended. */
   #writing: Promise<unknown> = Promise.resolve();
 
   protected constructor({ layout, writer, reader, journal, onFault, entryListeners }: StorageParts) {
@@ -64,7 +64,7 @@ export class Storage {
     this.#onFault = onFault;
   }
 
-  /** Starts the threads, and applies what earlier processes have left in the journal. */
+  /** Starts the threads, and applies what earlier processes have left in the write-ahead log. */
   static async open(options: StorageOptions): Promise<{ storage: Storage; unreadableBytes: number }> {
     const { parts, unreadableBytes } = await startStorage(options);
     return { storage: new Storage(parts), unreadableBytes };
@@ -233,7 +233,7 @@ export class Storage {
   }
 
   /**
-   * Applies and removes everything that the journal holds at the time of the call.
+   * Applies and removes everything that the write-ahead log holds at the time of the call.
    *
    * @throws StorageError if some of it cannot be applied, for example because the disk is full
    */
@@ -278,7 +278,7 @@ export class Storage {
     return "tenantId" in database && this.#sealed.has(database.tenantId);
   }
 
-  /** Runs a write to the journal after the earlier ones. */
+  /** Runs a write to the write-ahead log after the earlier ones. */
   #inTurn<T>(write: () => Promise<T>): Promise<T> {
     const written = this.#writing.then(write, write);
     this.#writing = written;
@@ -320,7 +320,7 @@ export class Storage {
     return this.#notice;
   }
 
-  /** Reports that the writer thread could not read the journal. Every commit repeats the error, so it is reported only once. */
+  /** Reports that the writer thread could not read the write-ahead log. Every commit repeats the error, so it is reported only once. */
   #onNotified(error: StorageError | undefined): void {
     if (error !== undefined && error.message !== this.#lastError) {
       const message = `Applying the journal failed: ${error.message}`;

@@ -41,7 +41,7 @@ export class KeptProcess {
     return this.#child;
   }
 
-  /** Aborted when the process is to end for good. */
+  /** Aborted when the process is to end permanently. */
   get closing(): AbortSignal {
     return this.#closing.signal;
   }

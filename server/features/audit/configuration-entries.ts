@@ -3,7 +3,7 @@ import { BY_GATEWAY, type EntryDraft, eventEntry, type Origin } from "../../core
 import type { Statement } from "../../core/storage/requests.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 
-/** Kinds of data with entries of their own. */
+/** Kinds of data with their own entries. */
 type Kind = "setting" | "project" | "skill" | "device" | "credential" | "room" | "configuration";
 
 /** State of an entry without its texts; null if there is none. */
@@ -38,7 +38,7 @@ export function recordedChange(root: string, change: Change): RecordedChange | n
   const { namespace, key, op, value } = change;
   const place = namespace.slice(root.length + 1);
   if (BOOKKEEPING.test(place)) return null;
-  // The gateway itself only encrypts credentials anew. The rotation of the key has an entry of its own.
+  // The gateway itself only re-encrypts credentials. The rotation of the key has its own entry.
   if (place === "credentials" && op === "set" && change.updatedBy === "gateway") return null;
   const record = RECORDS.find(([, pattern, name]) => pattern.test(place) && name === key);
   const kind = record?.[0] ?? NAMED[place] ?? "configuration";

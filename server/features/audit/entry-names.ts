@@ -1,7 +1,7 @@
 import { CONTAINS_WORDS } from "../../core/storage/fold-text.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 
-/** Tables with the names of originators and resources: the beginning of the path or actor that stands before the ID, table, ID and name. */
+/** Tables with the names of originators and resources: the prefix of the path or actor before the ID, table, ID and name. */
 const ACTORS = [
   ["user:", "members", "user_id", "email"],
   ["key:", "api_keys", "id", "name"],

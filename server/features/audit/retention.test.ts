@@ -52,7 +52,7 @@ test.each([
   expect((await journalOf([4000, 3000, 401, 399, 1], setting)).ages).toEqual(expected);
 });
 
-test("the newest entry stays however old it is, and numbers go on after it", async () => {
+test("the newest entry stays however old it is, and numbers continue after it", async () => {
   expect((await journalOf([900, 800, 700])).ages).toEqual([700]);
 });
 

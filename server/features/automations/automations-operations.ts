@@ -250,7 +250,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return webhooks.seal(tenantId, automation.id, { path: known?.path ?? newToken(), ...omitUndefined({ signing }) });
   }
 
-  /** @param refused called if a condition of the statements is not met. By default, another request has changed the automation. */
+  /** @param rejected called if a condition of the statements is not met. By default, another request has changed the automation. */
   async #transact<T = never>(call: Call, statements: readonly Statement[], refused: () => T = changedMeanwhile): Promise<T | true> {
     try {
       await this.#options.storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, statements);

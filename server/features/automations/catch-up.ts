@@ -10,7 +10,7 @@ const CAUGHT_UP = 10;
 export interface DueRuns {
   /** Planned times that run now, the oldest one first. */
   readonly run: readonly Slot[];
-  /** The newest time that was missed for good; null if there is none. */
+  /** The newest time that was missed permanently; null if there is none. */
   readonly missed: Slot | null;
   /** The planned time to wait for; null if there is none. */
   readonly next: Slot | null;

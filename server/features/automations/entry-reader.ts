@@ -31,7 +31,7 @@ const MAX_CHAIN_LENGTH = 3;
 const FIND_CAUSE = `
   SELECT max(depth) AS depth FROM automation_runs WHERE id IN (?, ?) OR (session_id = ? AND turn_id = ?)`;
 
-/** Returns the reader of the journal that starts automations at events, and tells clients about their runs. */
+/** Returns the reader of the journal that starts automations at events, and notifies clients of their runs. */
 export function entryReader(options: EntryReaderOptions): ReaderDefinition {
   return {
     name: "automations",

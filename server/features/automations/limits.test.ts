@@ -81,7 +81,7 @@ test("a run is stopped when its time is over, and not before", async () => {
   expect(JSON.stringify(statements)).toContain("exceeded its time limit of 1 minutes");
 });
 
-test("the turn of a run that was cancelled when the gateway was killed does not go on", async () => {
+test("the turn of a run that was cancelled when the gateway was killed does not continue", async () => {
   const first = await AutomatedGateway.start();
   const { id } = await first.create({ session: "own" });
   const { id: runId } = await first.run(id);

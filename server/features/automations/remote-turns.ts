@@ -27,7 +27,10 @@ interface TurnRequest extends Omit<LocalTurn, "owner" | "onSpent" | "signal"> {
 /** Topic of the news about those credits. */
 const SPENT = "turn.spent";
 
-/** Lets the owner of a session run a turn and wait for its end. If the call is lost, the turn goes on, and a repeated call waits for it again. */
+/**
+ * Lets the owner of a session run a turn and wait for its end. If the call is lost, the turn continues, and a repeated call waits for it
+ * again.
+ */
 export class RemoteTurns {
   readonly #options: RemoteTurnsOptions;
   readonly #ask: (owner: Peer, request: SessionKey & TurnRequest, signal: AbortSignal) => Promise<AgentTurnResult>;

@@ -23,7 +23,7 @@ test("a run whose job was cancelled has ended, and does not hold up the next one
   expect((await acme.run(id)).status).toBe("queued");
 });
 
-test("a run whose job is dead has failed, without its prompt, and its owner is told", async () => {
+test("a run whose job is dead has failed, without its prompt, and its owner is notified", async () => {
   const { storage } = await openTestStorage();
   const runs = new RunStore(storage);
   const steps = [{ type: "agent", name: "a", prompt: "A secret" }] as const;

@@ -154,7 +154,7 @@ export function suspendRun({ id, automationId }: StoredRun): Statement[] {
   ];
 }
 
-/** Returns the statement that lets a run go on once nothing in it waits for a decision. */
+/** Returns the statement that lets a run continue once nothing in it waits for a decision. */
 export function resumeRun(id: string): Statement {
   const sql = `UPDATE automation_runs SET status = 'running' WHERE id = ? AND status = 'waiting'
     AND NOT EXISTS (SELECT 1 FROM automation_steps WHERE run_id = automation_runs.id AND status = 'waiting')`;

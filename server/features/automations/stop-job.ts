@@ -16,7 +16,7 @@ const OPEN_TURNS = `
 
 /**
  * Returns the jobs that stop the turns of cancelled runs. The job of a run does that too, but in a cluster its gateway may be gone while the
- * turn goes on elsewhere.
+ * turn continues elsewhere.
  */
 export function stopJob(storage: Pick<Storage, "query">, sessions: Pick<BackgroundSessions, "stopTurn">): JobDefinition<{ runId: string }> {
   return {

@@ -32,7 +32,7 @@ test("each service starts one run for a delivery, however often it sends it", as
     const automation = await create(scheme);
     const statuses = [
       await send(automation, sign(SECRET, EVENT, now)),
-      // Services sign a repeated delivery anew.
+      // Services sign a repeated delivery again.
       await send(automation, sign(SECRET, EVENT, now + 1)),
       await send(automation, sign("whsec_b3RoZXI=", EVENT, now)),
       await send(automation, received({}, EVENT)),
@@ -88,7 +88,7 @@ test("only requests that meet the conditions start runs", async () => {
   expect(runs.items).toHaveLength(2);
 });
 
-test("a paused automation refuses new requests, and accepts those again that it has accepted", async () => {
+test("a paused automation rejects new requests, and accepts those again that it has accepted", async () => {
   const gateway = await startTestGateway();
   const body = { name: "Look", agentType: "echo", prompt: "Go", triggers: [{ type: "webhook", scheme: "none" }] };
   const { id, webhookUrl = "" } = (await (await gateway.request("POST", "/api/v1/automations", { body })).json()) as Automation;

@@ -12,7 +12,7 @@ export interface UnreadableSecret {
 
 /** Result of a rotation. */
 export interface RotationResult {
-  /** Number of secrets that were encrypted anew. */
+  /** Number of secrets that were re-encrypted. */
   readonly reencrypted: number;
   readonly unreadable: readonly UnreadableSecret[];
 }

@@ -20,7 +20,7 @@ const BATCH = 50;
 /** Shares of the progress at which the sessions, and all other items, are written. */
 const [SESSIONS_DONE, PARTS_DONE] = [0.8, 0.95];
 
-/** Writes an archive, and stores it as a private file of the caller. A further attempt begins anew. */
+/** Writes an archive, and stores it as a private file of the caller. A further attempt starts over. */
 export async function runExport(input: ExportInput, run: TransferRun): Promise<Statement[]> {
   const { uploads, tenantId, job, membership, folder, tally, progress, signal, now } = run;
   const { what, by } = input;
@@ -90,7 +90,7 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
     return thread("addSessions", (await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)])).map(fromRow));
   };
-  /** A helper writes every second batch to a file of its own. The archive is the same as without it. */
+  /** A helper writes every second batch to its own file. The archive is the same as without it. */
   const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {
     if (helper !== null) await both(call("giveWay"), helper("giveWay"));
     for (let from = 0; from < listed.length; from += helper === null ? BATCH : 2 * BATCH) {

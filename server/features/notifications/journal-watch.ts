@@ -29,7 +29,7 @@ export interface JournalWatchOptions {
 /** Texts of failed turns that people can do something about are in the session. */
 const ENDINGS = { "turn.completed": "The agent has finished.", "turn.failed": "The turn has failed." } as const;
 
-/** Reads the journal of a tenant, and decides who is told of what. */
+/** Reads the journal of a tenant, and decides who is notified of what. */
 export class JournalWatch {
   readonly #options: JournalWatchOptions;
 

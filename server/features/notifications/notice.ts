@@ -14,7 +14,7 @@ export const NOTIFY: JobType<Notice> = "notification.notify";
 
 /**
  * Returns the statements that notify a person by all channels that they have chosen for this kind. Put them into the transaction of the change
- * that the person is told about. A person gets one notification for each `subject` and `key`.
+ * that the person is notified of. A person gets one notification for each `subject` and `key`.
  */
 export function notify(notice: Notice): Statement[] {
   return addJob({ type: NOTIFY, input: notice, dedupeKey: keyOf(notice), userId: notice.userId });

@@ -2,7 +2,7 @@ import type { Permission } from "../../../generated/gateway/types.ts";
 import { grantOf, type MemberDirectory } from "../../identity/people/members/member-directory.ts";
 
 /**
- * Returns who is told: the first of some users who is still a member and has a permission, otherwise the owners of the tenant.
+ * Returns who is notified: the first of some users who is still a member and has a permission, otherwise the owners of the tenant.
  *
  * @param users IDs, the one who is most concerned first
  */

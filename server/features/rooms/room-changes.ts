@@ -61,7 +61,7 @@ export class RoomChanges {
     await this.#tenant.stored.delete(id, userOf(this.#caller), (current) => this.#authorize(current, ifMatch));
   }
 
-  /** Adds a user to the members of a room, and tells them. */
+  /** Adds a user to the members of a room, and notifies them. */
   async invite(id: string, userId: string): Promise<RecordedDefinition> {
     const isMember = await this.#tenant.hasUser(userId);
     let isNew = false;

@@ -47,7 +47,7 @@ const LOG = "(SELECT number FROM logs WHERE id = ?)";
 /** Number of events that are copied at once. */
 const BATCH_EVENTS = 200;
 
-/** Logs of the rooms of a tenant. Events are committed to the journal of the storage, and applied to the tenant's `rooms.db`. */
+/** Logs of the rooms of a tenant. Events are committed to the write-ahead log, and applied to the tenant's `rooms.db`. */
 export class RoomLogs implements RoomStorage {
   readonly broadcaster: LogBroadcaster;
   readonly #options: RoomLogsOptions;

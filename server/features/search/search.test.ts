@@ -57,7 +57,7 @@ test("guidance is found, and so is the text of turns that were stopped or have f
   expect(snippets).toEqual(["[marker] failed", "[marker] guidance", "[marker] stopped", "[marker] guidance"]);
 });
 
-test("forks share their messages, rewinds and deletions take them back, and deleted words leave the index file", async () => {
+test("forks share their messages, rewinds and deletions remove them, and deleted words leave the index file", async () => {
   const { gateway, client, search, prompts, converse, call, suggest } = await startSearchedGateway();
   const { sessionId, turnIds } = await converse(["zebra crossing", "zebra quagga"]);
   const fork = await call("POST", `/sessions/${sessionId}/fork`, { name: "Copy" });

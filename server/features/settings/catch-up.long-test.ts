@@ -56,7 +56,7 @@ test("when changes in the middle are not kept any more, it is told what there is
   expect(updates.every(({ revision }, at) => at === 0 || revision >= (updates[at - 1]?.revision ?? 0))).toBe(true);
 });
 
-test("when more happens than may wait, it goes on from where it is, and every change is told once", async () => {
+test("when more happens than may wait, it continues from where it is, and every change is told once", async () => {
   const { subscription, updates, catchUpFrom, set } = await started();
   const keys = upTo(250).map((at) => `k${at}`);
   for (let round = 1; round <= 2; round += 1) await set(keys);
@@ -76,7 +76,7 @@ test("when more happens than may wait, it goes on from where it is, and every ch
   expect(updates.length).toBe(told.length);
 });
 
-test("a store that has begun anew meanwhile is told of as it is, and nothing of what waited before", async () => {
+test("a store that has started over meanwhile is reported as it is, and nothing of what waited before", async () => {
   const { subscription, updates, catchUpFrom, set } = await started();
   await set(["a", "b"]);
   const catchUp = catchUpFrom(0);

@@ -64,7 +64,7 @@ test("two tenants with equal keys, and two users of one, never see each other", 
   ]);
 });
 
-test("a stale version is refused with the one that is there, and changes nothing", async () => {
+test("a stale version is rejected with the one that is there, and changes nothing", async () => {
   const { service } = await started();
   const caller = testCaller();
   await service.set({ ...THEME, value: 1, cas: 0 }, caller);
@@ -134,7 +134,7 @@ test("a batch across scopes is done as a whole or not at all, and says which ope
   expect(named).toMatchObject({ code: "INVALID_MESSAGE", data: { details: [{ path: "/operations/1/userId" }] } });
 });
 
-test("what is not there, not allowed or not the caller's is refused as such", async () => {
+test("what is not there, not allowed or not the caller's is rejected as such", async () => {
   const { service } = await started();
   const [owner, viewer] = [testCaller(), testCaller("vera", "acme", "viewer")];
   const project = { scope: "project", projectId: SESSION, key: "k" } as const;
@@ -198,7 +198,7 @@ test("lists come in pages by key, with a revision that nothing of them is newer 
   });
 });
 
-test("keys and values are taken up to their limits by the store, too, and refused one above", async () => {
+test("keys and values are taken up to their limits by the store, too, and rejected one above", async () => {
   const { service } = await started();
   const caller = testCaller();
   for (const bytes of [511, 512]) await service.set({ scope: "user", key: "k".repeat(bytes), value: 1 }, caller);
@@ -220,7 +220,7 @@ test("keys and values are taken up to their limits by the store, too, and refuse
   expect(await refusal(service.set({ ...THEME, value: deep }, caller))).toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
-test("a connection has as many subscriptions as the contract allows, ended ones do not count, and one more is refused", async () => {
+test("a connection has as many subscriptions as the contract allows, ended ones do not count, and one more is rejected", async () => {
   const { service } = await started();
   const caller = testCaller();
   const target = (at: number) => ({ scope: "device", deviceId: `d${at}` }) as const;

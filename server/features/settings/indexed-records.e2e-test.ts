@@ -73,7 +73,7 @@ test("more entries than a page has are removed while others write them, and none
   expect((await tenant.contents(namespace)).entries).toEqual([]);
 });
 
-test("a namespace is read up to as many bytes as are given, and refused one below", async () => {
+test("a namespace is read up to as many bytes as are given, and rejected one below", async () => {
   const { tenant } = await started();
   const namespace = preferencesNamespace("acme", "ada");
   await tenant.set(namespace, "é", "ü", {});

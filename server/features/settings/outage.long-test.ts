@@ -7,7 +7,7 @@ import { NO_RECORDER, refusal, testCaller, testConfiguration } from "./testing/t
 
 const THEME = { scope: "user", key: "theme" } as const;
 
-test("without the store, seen keys are read as stale, others and writes are refused in time, and all goes on when it is back", async () => {
+test("without the store, seen keys are read as stale, others and writes are rejected in time, and all continues when it is back", async () => {
   const cluster = await ConcordanceCluster.start(3);
   const { service } = await testConfiguration(cluster.addresses);
   const { service: other } = await testConfiguration(cluster.addresses);
@@ -43,7 +43,7 @@ test("without the store, seen keys are read as stale, others and writes are refu
   expect(versions).toEqual(versions.map((_, at) => at + 1));
 });
 
-test("what was written elsewhere and never read since may have expired: without the store it is refused, not stale", async () => {
+test("what was written elsewhere and never read since may have expired: without the store it is rejected, not stale", async () => {
   const cluster = await ConcordanceCluster.start(1);
   const { service } = await testConfiguration(cluster.addresses);
   const { service: other } = await testConfiguration(cluster.addresses);
@@ -105,7 +105,7 @@ test("a wrong key is an outage to clients, and says so in the log only", async (
   }
 });
 
-test("a tenant that nobody uses is let go of, one with a subscription is not, and what is read afterwards is right", async () => {
+test("a tenant that nobody uses is released, one with a subscription is not, and what is read afterwards is right", async () => {
   const cluster = await ConcordanceCluster.start(1);
   const { OpenStore } = await import("./open-store.ts");
   const { createLogger } = await import("../../core/observability/logger.ts");

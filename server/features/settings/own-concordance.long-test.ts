@@ -69,7 +69,7 @@ test("when the gateway is killed, its Concordance ends too, and the next gateway
   await until("nothing is left", async () => (await childrenOf(dataDir)).length === 0);
 });
 
-test("a Concordance that is killed is started again, and the gateway goes on with it", async () => {
+test("a Concordance that is killed is started again, and the gateway continues with it", async () => {
   const dataDir = await temporaryFolder();
   const gateway = await GatewayProcess.start({ dataDir });
   for (let round = 1; round <= 3; round += 1) {
@@ -122,7 +122,7 @@ test.each(["", "nonsense", "null", "{}", '{"apiKey":"a","agentKey":"b"}', '{"api
   },
 );
 
-test("with a damaged file of keys, sessions go on, and configuration is said not to be there", async () => {
+test("with a damaged file of keys, sessions continue, and configuration is said not to be there", async () => {
   const dataDir = await temporaryFolder();
   await writeFile(join(dataDir, "concordance-keys.json"), "nonsense");
   const gateway = await GatewayProcess.start({ dataDir });

@@ -112,7 +112,7 @@ export class OwnConcordance {
         CONCORDANCE_PEER_KEY: keys.peerKey,
       },
       stdio: ["pipe", "pipe", "pipe"],
-      // A process group of its own: Ctrl-C in a terminal must only reach the gateway, which then shuts this process down.
+      // Its own process group: Ctrl-C in a terminal must only reach the gateway, which then shuts this process down.
       detached: true,
     });
     // The process may exit before it reads the end of its input.

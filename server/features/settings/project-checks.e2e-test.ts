@@ -24,7 +24,7 @@ async function started() {
   return { tenant, service, made, other: (await testConfiguration(cluster.addresses)).service };
 }
 
-test("what is written to a project while it is deleted is either removed with it or refused: nothing stays", async () => {
+test("what is written to a project while it is deleted is either removed with it or rejected: nothing stays", async () => {
   const { tenant, service, other, made } = await started();
   const caller = testCaller();
   let refused = 0;
@@ -59,7 +59,7 @@ test("what is written to a project while it is deleted is either removed with it
   expect(refused).toBeGreaterThan(0);
 });
 
-test("a project that is named anew in the index is still there, and versions and places of operations are the caller's own", async () => {
+test("a project that is named again in the index is still there, and versions and places of operations are the caller's own", async () => {
   const { tenant, service, made } = await started();
   const caller = testCaller();
   const [one, two] = [await made(), await made()];

@@ -104,7 +104,7 @@ test("of many who add different things to the same state, one wins, however much
   expect(Object.keys((await ask(gateway, "GET", "/settings")).body.settings)).toHaveLength(305);
 });
 
-test("100 keys are changed at once, 101 are refused, and keys obey the rule of keys", async () => {
+test("100 keys are changed at once, 101 are rejected, and keys obey the rule of keys", async () => {
   const { gateway } = await started();
   const keys = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, at) => [`k${at}`, at]));
   const patch = (preferences: object) => ask(gateway, "PATCH", "/me/preferences", { preferences });
@@ -199,7 +199,7 @@ test("large records are listed in pages of any size", async () => {
   expect((await ask(gateway, "GET", "/me/devices?limit=200")).body.items).toHaveLength(70);
 });
 
-test("who they are is told to everyone, and what they may not do is refused", async () => {
+test("who they are is told to everyone, and what they may not do is rejected", async () => {
   const { gateway } = await started();
   expect((await ask(gateway, "GET", "/me")).body).toMatchObject({ userId: "ada", tenantId: "acme", role: "owner" });
   const eve = (await ask(gateway, "GET", "/me", undefined, {}, "acme~eve")).body;

@@ -119,7 +119,7 @@ test.each<[object, string]>([
   [{ scope: "user", userId: "ada" }, "/userId"],
   [{ scope: "tenant", tenantId: "evil" }, "/tenantId"],
   [{ scope: "tenant", tenantId: undefined }, "/tenantId"],
-])("%j is refused, and the field is named", (target, path) => {
+])("%j is rejected, and the field is named", (target, path) => {
   const { code, data } = refused(() => locate(target as ConfigTarget, member(), "read", "/operations/3"));
   expect([code, data.details?.map((detail) => detail.path)]).toEqual(["INVALID_MESSAGE", [`/operations/3${path}`]]);
 });

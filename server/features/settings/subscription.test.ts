@@ -32,7 +32,7 @@ test("32 MiB of text wait, and one character more does not", () => {
   expect(subscription.droppedUpTo).toBe(33);
 });
 
-test("a store that begins anew at a lower revision is heard at once by who is live, and who waits is to be told everything", () => {
+test("a store that starts over at a lower revision is heard at once by who is live, and who waits is to be told everything", () => {
   const [live, waiting] = [subscribed(), subscribed()];
   live.subscription.goLive(500);
   waiting.subscription.deliver(500, "of before");

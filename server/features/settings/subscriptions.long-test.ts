@@ -138,7 +138,7 @@ test("in a namespace that is quiet, what comes after a catch-up comes at once an
   expect(caller.updates.map(({ version }) => version)).toEqual([4, 5, 6]);
 });
 
-test("subscribing again changes nothing, and with `since` begins anew; calls of one connection are done in their order", async () => {
+test("subscribing again changes nothing, and with `since` starts over; calls of one connection are done in their order", async () => {
   const cluster = await ConcordanceCluster.start(1);
   const { service } = await testConfiguration(cluster.addresses);
   const caller = testCaller();
@@ -195,7 +195,7 @@ test("a cursor of more than the store has, or of less than it keeps, is COMPACTE
   expect(await refusal(service.subscribe({ ...USER, since: 1 }, caller))).toMatchObject({ code: "COMPACTED" });
 });
 
-test("a store that comes back with less than it had is told of as it is: what differs, once", async () => {
+test("a store that comes back with less than it had is reported as it is: what differs, once", async () => {
   const folder = await temporaryFolder();
   const first = new ConcordanceProcess("n1", ["--bootstrap", "--data-dir", `${folder}/one`]);
   await first.start();

@@ -131,7 +131,7 @@ test("a request that is repeated with its key adds one skill, and files of a kil
   expect((await contentOf(second, one.body.id)).name).toBe("pdf");
 });
 
-test("an agent that looks for no skills is told about them once, and its workspace gets their files without an event", async () => {
+test("an agent that looks for no skills is notified of them once, and its workspace gets their files without an event", async () => {
   const agents = { plain: testAgentEntry(["--load"]), reader: testAgentEntry([], { skillsFolder: ".claude/skills" }) };
   const gateway = await startTestGateway({ withTokens: true, catalogue: new AgentCatalogue(agents) });
   const { body: skill } = await uploadSkill(gateway, formOf({ "SKILL.md": skillText("pdf"), "a.txt": "a" }));

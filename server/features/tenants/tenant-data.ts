@@ -40,7 +40,9 @@ export class TenantData {
     await this.#options.storage.releaseAll([...sessions, { kind: "registry", tenantId }]);
   }
 
-  /** Removes the events of a tenant from the commit journal. Call it first: after a kill, they would create the files of sessions again. */
+  /**
+   * Removes the events of a tenant from the write-ahead log. Call it first: after a kill, they would create the files of sessions again.
+   */
   async removeCommits(tenantId: string): Promise<void> {
     const { storage } = this.#options;
     await storage.emptyJournal();

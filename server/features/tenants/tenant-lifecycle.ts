@@ -67,7 +67,7 @@ export class TenantLifecycle {
     return moved;
   }
 
-  /** Closes a tenant for good, and forgets its name and note. Call it in turn. The purge stops the parts. */
+  /** Closes a tenant permanently, and forgets its name and note. Call it in turn. The purge stops the parts. */
   beginPurge(tenant: StoredTenant, origin: Origin): Promise<StoredTenant> {
     return this.#store({ ...tenant, name: tenant.id, note: "" }, "purging", origin);
   }

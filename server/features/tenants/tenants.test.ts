@@ -90,7 +90,7 @@ test("an operator reads no conversation, and gets no link into a tenant that has
   expect(await accept("olga", unused.body)).toMatchObject({ status: 404 });
 });
 
-test("owners, an operator's API key, and an operator who has signed in at a company's provider have no authority", async () => {
+test("owners, an operator's API key, and an operator who has signed in with single sign-on have no authority", async () => {
   const verifier: TokenVerifier = {
     async verify(token) {
       const [tenantId = "", userId = "", how] = token.split("~");

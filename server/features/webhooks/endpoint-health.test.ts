@@ -15,7 +15,7 @@ const failure = (at: number, fields: Partial<EndpointAnswer> = {}): EndpointAnsw
   return { at, durationMs: 10, status: 500, error: "failed", response: "", retryAt: null, ...fields };
 };
 
-test("an endpoint rests after five failures in a row, each time twice as long, up to an hour", () => {
+test("an endpoint enters a cooldown after five failures in a row, each time twice as long, up to an hour", () => {
   let health: EndpointHealth = HEALTHY;
   let now = 1000;
   const rests: (number | null)[] = [];

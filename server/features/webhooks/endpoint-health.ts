@@ -1,6 +1,6 @@
 import type { EndpointAnswer } from "./endpoint-client.ts";
 
-/** Number of failures in a row after which an endpoint rests. */
+/** Number of failures in a row after which an endpoint enters a cooldown. */
 export const FAILURES_BEFORE_REST = 5;
 /** Duration of the first rest, in ms. Each failure after a rest doubles it. */
 export const FIRST_REST_MS = 60_000;

@@ -16,7 +16,7 @@ async function bucketAt(treat: (socket: Socket) => void): Promise<BucketConfig> 
   return { name: "files", prefix: "", endpoint, region: "us-east-1", credentials: { accessKeyId: "test", secretAccessKey: "a-secret" } };
 }
 
-test("while the store is unreachable, uploads fail with 503 and take no quota, and sessions go on", async () => {
+test("while the store is unreachable, uploads fail with 503 and take no quota, and sessions continue", async () => {
   const lines: string[] = [];
   const config = { bucket: await bucketAt((socket) => socket.destroy()) };
   const { gateway, ada } = await startFilesGateway({ config, logLevel: "warn", logTo: (line) => lines.push(line) });

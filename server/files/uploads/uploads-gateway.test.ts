@@ -112,7 +112,7 @@ test("files are those of their tenant, and of whom the role allows it", async ()
   expect((await gateway.request("DELETE", `/api/v1/files/${id}`, { token: ADA })).status).toBe(404);
 });
 
-test("a body that is no form with files is refused, and so are too many files", async () => {
+test("a body that is no form with files is rejected, and so are too many files", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const field = new FormData();
   field.append("file", "only text");

@@ -106,7 +106,7 @@ export class BuiltinIdentity implements TokenVerifier {
     this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce, count }, onEnded, log });
   }
 
-  /** Reports that sign-in providers of companies have changed. */
+  /** Reports that single sign-on providers have changed. */
   companiesChanged(): void {
     this.#process?.companiesChanged();
   }

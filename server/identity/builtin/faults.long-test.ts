@@ -138,7 +138,7 @@ test("a backup is restored by the commands of the manual: accounts work again, a
   expect(await tokenStatus(await signIn(identity.person(), "ada@example.com"))).toBe(200);
 });
 
-test("a new secret in front of the old ones replaces them: codes of an app still work, and everybody signs in again", async () => {
+test("a new secret in front of the old ones replaces them: two-factor codes still work, and everybody signs in again", async () => {
   const identity = await IdentityProcess.start();
   const ada = await signUp(identity.person(), "ada@example.com");
   const { body: enrolment } = await ada.auth("two-factor/enable", { password: PASSWORD });

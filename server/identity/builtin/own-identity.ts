@@ -71,7 +71,7 @@ export class OwnIdentity {
     return this.#process.child?.pid;
   }
 
-  /** Lets the process read the sign-in providers of companies again. */
+  /** Lets the process read the single sign-on providers again. */
   companiesChanged(): void {
     const { child } = this.#process;
     if (child) sendTo(child, { type: "companies-changed" });
@@ -99,7 +99,7 @@ export class OwnIdentity {
     const child = spawn(process.execPath, [...FLAGS, PROGRAM], {
       env: { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE, NODE_ENV: "production" },
       stdio: ["ignore", "ignore", "pipe", "ipc"],
-      // A process group of its own: Ctrl-C in a terminal must only reach the gateway, which then shuts this process down.
+      // Its own process group: Ctrl-C in a terminal must only reach the gateway, which then shuts this process down.
       detached: true,
     });
     const send = (message: ToIdentity) => sendTo(child, message);

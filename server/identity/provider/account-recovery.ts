@@ -34,8 +34,8 @@ export interface Recovery {
 const identifierOf = (token: string) => `reset-password:${token}`;
 
 /**
- * Creates the token by which a person sets a new password, in place of the one before. Runs in a command on the gateway's host, beside the
- * identity process.
+ * Creates the token by which a person sets a new password, in place of the one before. Runs in a command on the gateway's machine, beside
+ * the identity process.
  *
  * @returns null if there is no account with this address
  */

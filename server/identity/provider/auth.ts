@@ -138,7 +138,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
       : {
           emailVerification: {
             sendOnSignUp: true,
-            // Mail scanners open links, so a link must not sign anybody in.
+            // Email scanners open links, so a link must not sign anybody in.
             autoSignInAfterVerification: false,
             sendVerificationEmail: async ({ user, token }) =>
               send({
@@ -148,7 +148,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
               }),
           },
         }),
-    // Nobody uses the tokens of a company's provider after the sign-in, and only `SsoAccounts` links accounts.
+    // Nobody uses the tokens of a single sign-on provider after the sign-in, and only `SsoAccounts` links accounts.
     account: { updateAccountOnSignIn: false, accountLinking: { enabled: false } },
     databaseHooks: {
       session: {
@@ -242,7 +242,7 @@ function providerOf(context: { readonly path?: string; readonly params?: unknown
   return context?.path?.startsWith("/sso/callback/") === true ? String(providerId) : null;
 }
 
-/** Sends mail without waiting for its delivery: the time of an answer must not tell who has an account. */
+/** Sends email without waiting for its delivery: the time of an answer must not tell who has an account. */
 function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (mail: Email) => void {
   return (mail) => {
     send(mail).catch((error: Error) => onProblem("error", `An email could not be sent: ${error.message}`));

@@ -33,7 +33,7 @@ interface SignedIn {
 /** Endpoints that would turn an old session into a new one. */
 const NEEDS_RECENT_SIGN_IN = new Set(["/device/approve", "/passkey/generate-register-options"]);
 /**
- * Endpoints that would give access to all tenants of a person. A session that began at a company's provider opens only the company's
+ * Endpoints that would give access to all tenants of a person. A session that began with single sign-on opens only the company's
  * tenant, so it cannot use them.
  */
 const NEEDS_OWN_SIGN_IN =
@@ -56,7 +56,7 @@ const invitationRequest = z.object({ token: z.string().min(1).max(500) });
 
 /** The gateway's own endpoints: access tokens, sessions, and joining a tenant by invitation. */
 export function endpoints({ gateway, database, refreshTokens, companies, signing }: EndpointsOptions) {
-  /** Ends a session. The trigger of the database tells the gateway. */
+  /** Ends a session. The trigger of the database notifies the gateway. */
   const end = (sessionId: string) => database.endSession("id", sessionId);
 
   /** Finds the caller by refresh token, else by cookie. */
@@ -210,7 +210,7 @@ function personOf({ user, session }: SignedIn): SignedInPerson {
   return { userId: user.id, email: user.email, isVerified: user.emailVerified, provider: session.provider ?? null };
 }
 
-/** Returns the sessions that a session may see and end: at a company's provider, only others that began there. */
+/** Returns the sessions that a session may see and end: at a single sign-on provider, only others that began there. */
 function visible(sessions: readonly StoredSession[], { provider }: StoredSession): readonly StoredSession[] {
   return provider ? sessions.filter((session) => session.provider === provider) : sessions;
 }

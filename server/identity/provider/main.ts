@@ -72,7 +72,7 @@ async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boo
   const database = new IdentityDatabase(store);
   const refreshTokens = new RefreshTokens(store);
   const events = new SignInEvents(store, gateway, onError);
-  // The library has no option for the requests that it sends to the providers of companies. Nothing else in this process uses `fetch`.
+  // The library has no option for the requests that it sends to single sign-on providers. Nothing else in this process uses `fetch`.
   globalThis.fetch = restrictedFetch(settings.providerNetworks);
   const companies = new SsoRegistry(store, gateway, settings.providerNetworks);
   const countShared: CountShared = (counting) =>
@@ -101,7 +101,7 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
   const report = reporter(store, events);
   const refreshCompanies = () => companies.refresh().then(report, onError);
   const handle = async (request: Request) => {
-    // An operator may have confirmed or removed a mail domain.
+    // An operator may have confirmed or removed an email domain.
     if (isSsoSignIn(request)) await companies.refresh();
     return limits.reported(() => auth.handler(request));
   };

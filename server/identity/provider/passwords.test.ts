@@ -8,7 +8,7 @@ test.each([
   ["1qaz2wsx3edc4rfv!", "has a character more"],
   ["aaaaaaaaaaaaaaaa", "repeats a character"],
   ["ada.lovelace 8823 xkq", "begins with the email address"],
-])("%s is refused: it %s", async (password) => {
+])("%s is rejected: it %s", async (password) => {
   expect(await weaknessOf(password, "ada.lovelace@example.com")).toMatch(/Use several/);
 });
 

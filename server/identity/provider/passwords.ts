@@ -13,7 +13,7 @@ export function hasAllowedLength({ length }: string): boolean {
   return length >= SHORTEST_PASSWORD && length <= MAX_PASSWORD_LENGTH;
 }
 
-/** Returns why a password would be guessed early; null if it is good, or has a length that the library refuses. */
+/** Returns why a password would be guessed early; null if it is good, or has a length that the library rejects. */
 export async function weaknessOf(password: string, email: string): Promise<string | null> {
   if (!hasAllowedLength(password)) return null;
   const text = password.toLowerCase();

@@ -16,17 +16,17 @@ export interface IdentitySettings {
   readonly databaseUrl: string | null;
   /** Value of the header `PROXY_KEY_HEADER` in requests of the gateway. All others are rejected. */
   readonly proxyKey: string;
-  /** Mail server; null to send no mail. */
+  /** Mail server; null to send no email. */
   readonly smtpUrl: string | null;
-  /** Sender of mail. */
+  /** Sender of email. */
   readonly mailFrom: string;
   /** Whether people may create an account without an invitation. */
   readonly isOpen: boolean;
-  /** Private addresses and ranges in which sign-in providers of companies may be. */
+  /** Private addresses and ranges in which single sign-on providers may be. */
   readonly providerNetworks: readonly string[];
 }
 
-/** A provider at which the people of a tenant's company sign in. */
+/** A single sign-on provider of a tenant. */
 export interface SsoProvider {
   /** Tenant and name, as in the redirect URL. */
   readonly id: string;
@@ -38,7 +38,7 @@ export interface SsoProvider {
   /** Null if it cannot be decrypted. */
   readonly clientSecret: string | null;
   readonly endpoints: ProviderEndpoints;
-  /** Mail domains that were confirmed for the tenant. */
+  /** Email domains that were confirmed for the tenant. */
   readonly domains: readonly string[];
 }
 
@@ -83,7 +83,7 @@ export interface IdentityQuestions {
   readonly count: { readonly question: CounterIncrement; readonly answer: WindowCount | null };
   /** The tenants of a person. */
   readonly tenants: { readonly question: SignedInPerson; readonly answer: readonly TenantOfPerson[] };
-  /** The sign-in providers of all companies. */
+  /** The single sign-on providers. */
   readonly companies: { readonly question: object; readonly answer: SsoProviders };
 }
 
@@ -136,7 +136,7 @@ export type FromIdentity =
 /** Messages of the gateway. */
 export type ToIdentity =
   | IdentitySettings
-  /** Sign-in providers of companies have changed. */
+  /** Single sign-on providers have changed. */
   | { readonly type: "companies-changed" }
   /** A tenant is being purged. Removes what is stored about its providers, and the accounts of people who have no other tenant. */
   | { readonly type: "erase"; readonly tenantId: string; readonly userIds: readonly string[] }

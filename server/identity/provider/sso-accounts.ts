@@ -25,7 +25,7 @@ export const allowUserResolution = {
   },
 } satisfies BetterAuthPlugin;
 
-/** Finds, links and creates the accounts of people who sign in at their company. */
+/** Finds, links and creates the accounts of people who use single sign-on. */
 export class SsoAccounts {
   readonly #accounts: Accounts;
   readonly #companies: Pick<SsoRegistry, "admits">;
@@ -106,7 +106,7 @@ function opening(userId: string): SSOUserResolution {
   return { action: "link", userId, profile: "preserve" };
 }
 
-/** Returns SQL for whether an address is confirmed. If the provider reports nothing, the confirmed mail domain is sufficient. */
+/** Returns SQL for whether an address is confirmed. If the provider reports nothing, the confirmed email domain is sufficient. */
 function confirmation({ isVerified }: SsoSignIn): string {
   return isVerified === false ? "FALSE" : "TRUE";
 }

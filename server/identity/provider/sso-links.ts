@@ -1,4 +1,4 @@
-/* Rules by which a sign-in at a company's provider finds its account. A person is an issuer and a `sub`, never an address. Pure. */
+/* Rules by which a single sign-on finds its account. A person is an issuer and a `sub`, never an address. Pure. */
 
 /** A person as an issuer identifies them. */
 export interface Subject {

@@ -11,12 +11,12 @@ interface KnownProvider {
 
 type LibraryProvider = NonNullable<SSOOptions["defaultSSO"]>[number];
 
-/** Whether a request begins or completes a sign-in at a company's provider. */
+/** Whether a request begins or completes a single sign-on. */
 export function isSsoSignIn({ url }: Request): boolean {
   return /\/(sign-in\/sso|sso\/callback\/[^/]+)$/.test(new URL(url).pathname);
 }
 
-/** Sign-in providers of companies. The gateway has them; the library reads them from `forLibrary` with each request. */
+/** Single sign-on providers. The gateway has them; the library reads them from `forLibrary` with each request. */
 export class SsoRegistry {
   /** Changed in place. */
   readonly forLibrary: LibraryProvider[] = [];

@@ -17,7 +17,7 @@ test("a start that was abandoned while its workspace was prepared starts no agen
   await session.turn.stop("ada");
   await session.agent.activate();
   slow.resolve();
-  // The first start goes on after its provisions, and first stores the versions of the files.
+  // The first start continues after its provisions, and first stores the versions of the files.
   await new Promise(setImmediate);
   await session.filesPlaced("");
   await new Promise(setImmediate);

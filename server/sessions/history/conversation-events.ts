@@ -8,7 +8,7 @@ const TURN_ENDS = "('turn_complete', 'turn_stopped', 'turn_error')";
 const TYPES = `('turn_started', 'text_delta', 'steered', 'tool_call', 'tool_result', 'tool_error', 'turn_complete', 'turn_stopped', 'turn_error')`;
 
 /**
- * The conversation in the latest turns between two events, up to a number of bytes. `said` has only turns that were not taken back.
+ * The conversation in the latest turns between two events, up to a number of bytes. `said` has only turns that were not rewound.
  * Consecutive texts are joined here, because a long answer has thousands of them.
  */
 const EVENTS = `

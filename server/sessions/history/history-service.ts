@@ -57,7 +57,7 @@ export class HistoryService implements HistoryHandlers<Call> {
     return seq === 0 ? null : readTurnStartAt(await this.#upToDate(session), seq);
   }
 
-  /** Returns the parts of the log that belong to turns that were taken back. */
+  /** Returns the parts of the log that belong to turns that were rewound. */
   async rewound(session: SessionRef): Promise<LogRange[]> {
     return session.log.committedSeq === 0 ? [] : readRewound(await this.#upToDate(session));
   }

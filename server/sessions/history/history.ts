@@ -47,7 +47,7 @@ const TURN_END = `
   WHERE NOT EXISTS (SELECT 1 FROM turns WHERE turn_id = ? AND state <> 'ended')
     AND type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
-/** Final event of a turn that was taken back. Reads the whole log. */
+/** Final event of a turn that was rewound. Reads the whole log. */
 const REWOUND_TURN_END = `
   SELECT json FROM events
   WHERE (SELECT state FROM turns WHERE turn_id = ?) = 'ended' AND type IN ('turn_complete', 'turn_stopped', 'turn_error')
@@ -87,7 +87,7 @@ export async function countMessagesBefore(query: Query, beforeSeq: number): Prom
   return row?.messages ?? 0;
 }
 
-/** Returns the parts of the log that belong to turns that were taken back. Reads the whole log. */
+/** Returns the parts of the log that belong to turns that were rewound. Reads the whole log. */
 export function readRewound(query: Query): Promise<LogRange[]> {
   return query<LogRange>("SELECT json ->> '$.afterSeq' AS afterSeq, seq AS untilSeq FROM events WHERE type = 'session_rewound'", []);
 }

@@ -7,12 +7,12 @@ import { type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-p
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
 
-/** In a cluster: lets the agents of a host work only while no other gateway can have taken their sessions over. */
+/** In a cluster: lets the agents of an agent host work only while no other gateway can have taken their sessions over. */
 export interface HostGuard {
   permit(until: Omit<HostPermit, "type">): void;
   /** Stops all work until the next permit. */
   hold(): void;
-  /** Kills all processes, and stops all other work for good. */
+  /** Kills all processes, and stops all other work permanently. */
   end(): void;
 }
 
@@ -23,15 +23,15 @@ export interface AgentHostOptions {
   readonly dataDir: string;
   readonly services: HostServices;
   readonly guard?: HostGuard;
-  /** Whether the host waits for the next gateway when it has no agents. */
+  /** Whether the agent host waits for the next gateway when it has no agents. */
   readonly isKept: boolean;
   /** Time in ms for which agents are kept running without a gateway. */
   readonly waitMs: number;
-  /** Called when the host has ended. */
+  /** Called when the agent host has ended. */
   readonly onDone: () => void;
 }
 
-/** Interval of checks whether the host is still needed, in ms. */
+/** Interval of checks whether the agent host is still needed, in ms. */
 export const CHECK_MS = 250;
 /** Time in which the first gateway has to connect, in ms. */
 const FIRST_MS = 10_000;
@@ -50,7 +50,7 @@ export class AgentHost {
   #reported: readonly string[] = [];
   /** Whether the gateway has ended all agents. */
   #isOver = false;
-  /** Whether the host takes no gateway any more. */
+  /** Whether the agent host takes no gateway any more. */
   #isStopped = false;
 
   constructor(options: AgentHostOptions) {
@@ -74,8 +74,8 @@ export class AgentHost {
   }
 
   /**
-   * Ends the host. Supervisors signal all processes of a service at once, and a connected gateway needs its agents until it has ended their
-   * turns. It does not do that for a host of its own.
+   * Ends the agent host. Supervisors signal all processes of a service at once, and a connected gateway needs its agents until it has ended
+   * their turns. It does not do that for its own host.
    */
   end(): void {
     if (this.#gateway !== null && !this.#options.isKept) return;
@@ -84,7 +84,7 @@ export class AgentHost {
     this.#gateway?.end();
   }
 
-  /** Adds an entry about the whole host to the log of the gateway, if it has an agent. */
+  /** Adds an entry about the whole agent host to the log of the gateway, if it has an agent. */
   warn(message: string): void {
     const [sessionId] = this.#sessions.keys();
     if (sessionId !== undefined) this.#gateway?.send({ type: "warn", sessionId, message });
@@ -157,7 +157,7 @@ export class AgentHost {
       this.#reportHealth();
       return;
     }
-    // Without its socket no gateway can find the host.
+    // Without its socket no gateway can find the agent host.
     const isLost = !existsSync(this.#options.socket);
     if (performance.now() < this.#deadline && !isLost) return;
     const running = [...this.#sessions.values()].filter(({ isRunning }) => isRunning);

@@ -9,14 +9,14 @@ import { HostSockets, KEPT } from "./host-sockets.ts";
 
 const PROGRAM = fileURLToPath(new URL("./host-entry.js", import.meta.url));
 
-/** In a cluster: decides which hosts a gateway has, and for how long their agents work. */
+/** In a cluster: decides which agent hosts a gateway has, and for how long their agents work. */
 export interface HostKeeper {
   readonly sockets: HostSockets;
   /** Hosts of former gateways that this one continues, by the name of the socket. */
   readonly inherited: ReadonlyMap<string, HostLink>;
-  /** Returns the program, its arguments after the socket, and further variables for a new host. */
+  /** Returns the program, its arguments after the socket, and further variables for a new agent host. */
   launchOf(name: string): { readonly program: string; readonly args: readonly string[]; readonly env: Readonly<Record<string, string>> };
-  /** Called before a new host gets an agent. */
+  /** Called before a new agent host gets an agent. */
   started(name: string, link: HostLink): void;
   /** Called before the agents are left to the next gateway. */
   leave(): void;
@@ -50,7 +50,7 @@ export class AgentHosts {
     for (const [name, link] of keeper?.inherited ?? []) this.#add(name, link);
   }
 
-  /** Connects to the hosts that former gateways have left. */
+  /** Connects to the agent hosts that former gateways have left. */
   async reconnect(): Promise<void> {
     if (this.#keeper === undefined) await Promise.all((await this.#sockets.names()).map((name) => this.#open(name)));
   }
@@ -66,7 +66,7 @@ export class AgentHosts {
     const agent = link?.former.get(sessionId);
     if (link === undefined || agent === undefined) return null;
     link.former.delete(sessionId);
-    // Other hosts can only have the remains of earlier agents.
+    // Other agent hosts can only have the remains of earlier agents.
     this.discard(sessionId);
     return { link, agent };
   }
@@ -86,7 +86,7 @@ export class AgentHosts {
     return [...this.#links.values()].some(({ unavailable }) => unavailable.has(url));
   }
 
-  /** Returns the host for new agents. Starts it if there is none. */
+  /** Returns the agent host for new agents. Starts it if there is none. */
   own(): Promise<HostLink> {
     if (this.#own === null) {
       const starting = this.#start();
@@ -99,7 +99,7 @@ export class AgentHosts {
     return this.#own;
   }
 
-  /** Ends all hosts. Call it when no agent is left. */
+  /** Ends all agent hosts. Call it when no agent is left. */
   close(): void {
     for (const link of this.#links.values()) link.send({ type: "end" });
   }
@@ -121,7 +121,7 @@ export class AgentHosts {
     return link;
   }
 
-  /** Returns a host that somebody else has started for all gateways of the data folder; null if there is none. */
+  /** Returns an agent host that somebody else has started for all gateways of the data folder; null if there is none. */
   async #kept(): Promise<HostLink | null> {
     for (const name of await this.#sockets.names()) {
       if (!name.startsWith(KEPT)) continue;
@@ -132,7 +132,7 @@ export class AgentHosts {
   }
 
   async #start(): Promise<HostLink> {
-    // Such a host has no guard.
+    // Such an agent host has no guard.
     const kept = this.#keeper === undefined ? await this.#kept() : null;
     if (kept !== null) return kept;
     const name = await this.#sockets.newName();

@@ -3,18 +3,18 @@ import type { HostedAgent } from "../../../generated/gateway/types.ts";
 import { END_AGENT, type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { JsonChannel } from "./json-channel.ts";
 
-/** Message of a host about one session. */
+/** Message of an agent host about one session. */
 export type HostMessage = Exclude<FromHost, { type: "hello" | "health" }>;
 
-/** Receives what a host says about one session. */
+/** Receives what an agent host says about one session. */
 export interface HostListener {
   /** Called with all messages that arrived together. */
   receive(messages: readonly HostMessage[]): void;
-  /** The host is gone, and its agents with it. */
+  /** The agent host is gone, and its agents with it. */
   hostEnded(): void;
 }
 
-/** Time in which a host has to answer, in ms. One that is suspended does not keep the gateway from starting. */
+/** Time in which an agent host has to answer, in ms. One that is suspended does not keep the gateway from starting. */
 const PATIENCE_MS = 10_000;
 
 /** The gateway's connection to an agent host. */
@@ -44,7 +44,10 @@ export class HostLink {
     });
   }
 
-  /** Connects to a host. Resolves with null if none answers in time, or it speaks another version. A host that answers later ends. */
+  /**
+   * Connects to an agent host. Resolves with null if none answers in time, or it speaks another version. An agent host that answers later
+   * ends.
+   */
   static async open(path: string, patienceMs = PATIENCE_MS): Promise<HostLink | null> {
     const socket = connect(path);
     const listeners = new Map<string, HostListener>();
@@ -85,7 +88,7 @@ export class HostLink {
     return this.#taken.send(message);
   }
 
-  /** Resolves when the operating system has every `taken`, or the host has ended. */
+  /** Resolves when the operating system has every `taken`, or the agent host has ended. */
   drained(): Promise<void> {
     return this.#taken.drained();
   }

@@ -6,8 +6,8 @@ import type { Input } from "../state/session-machine.ts";
 /* The messages of `spec/gateway/agent-host.tsp`, with the types that only the gateway's own code has. */
 
 /**
- * Returns the path of the second socket of a host, which only receives `taken`. A connection on which the host writes loses what it has not
- * read when the gateway is killed.
+ * Returns the path of the second socket of an agent host, which only receives `taken`. A connection on which the agent host writes loses
+ * what it has not read when the gateway is killed.
  */
 export function takenSocket(socket: string): string {
   return `${socket}-taken`;

@@ -9,7 +9,7 @@ import { takenSocket } from "./host-protocol.ts";
 /** Longest path of a socket that every system accepts, in bytes. */
 const MAX_SOCKET_PATH_BYTES = 100;
 
-/** Beginning of the names of sockets whose hosts take new agents of every gateway. */
+/** Name prefix of sockets whose hosts take new agents of every gateway. */
 export const KEPT = "kept-";
 
 /** The sockets by which the gateways of a data folder find its agent hosts. */
@@ -39,21 +39,21 @@ export class HostSockets {
     return `${prefix}${randomUUID().slice(0, 8)}.sock`;
   }
 
-  /** Connects to a host. Removes its socket if it does not answer. */
+  /** Connects to an agent host. Removes its socket if it does not answer. */
   async open(name: string): Promise<HostLink | null> {
     const link = await HostLink.open(this.pathOf(name));
     if (link === null) await this.remove(name);
     return link;
   }
 
-  /** Lets no gateway find a host any more. */
+  /** Lets no gateway find an agent host any more. */
   async remove(name: string): Promise<void> {
     const socket = this.pathOf(name);
     for (const path of [socket, takenSocket(socket)]) await rm(path, { force: true });
   }
 }
 
-/** Returns the path for the socket of a host that takes new agents of every gateway. Creates its folder. */
+/** Returns the path for the socket of an agent host that takes new agents of every gateway. Creates its folder. */
 export async function keptSocket(dataDir: string): Promise<string> {
   const sockets = new HostSockets(dataDir);
   return sockets.pathOf(await sockets.newName(KEPT));

@@ -24,7 +24,7 @@ import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOr
 const END_MS = 10;
 const NO_GATEWAY = { kind: "other", code: "INTERNAL", message: "No gateway is connected." } as const;
 
-/** Connections that all agents of the host share. */
+/** Connections that all agents of the agent host share. */
 export interface HostServices {
   readonly models: ModelClient;
   /** Null if no agents run on Podium. */

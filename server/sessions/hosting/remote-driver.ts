@@ -16,7 +16,7 @@ import { abilitiesOf, callClient } from "./client-calls.ts";
 import type { HostLink, HostListener, HostMessage } from "./host-link.ts";
 import type { Call } from "./host-protocol.ts";
 
-/** Time in which a host has to send the output of an agent whose session is closed, in ms. */
+/** Time in which an agent host has to send the output of an agent whose session is closed, in ms. */
 const FLUSH_MS = 2_000;
 const HOST_ENDED: TurnFailure = { code: "AGENT_FAILED", message: "The process that runs the agents exited." };
 
@@ -32,12 +32,12 @@ export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | 
 export class RemoteDriver implements SessionDriver, HostListener {
   readonly #options: RemoteDriverOptions;
   readonly #calls = new OpenCalls();
-  /** Calls of the host that are being answered. */
+  /** Calls of the agent host that are being answered. */
   readonly #answering = new Map<number, AbortController>();
   #link: HostLink | null = null;
   /** Messages that were not handled yet. */
   readonly #received: HostMessage[] = [];
-  /** Whether the connection to the host is full. */
+  /** Whether the connection to the agent host is full. */
   #isDraining = false;
   /** Number of the latest start. An earlier one has been abandoned. */
   #start = 0;
@@ -115,14 +115,14 @@ export class RemoteDriver implements SessionDriver, HostListener {
     await this.#call("setOption", args);
   }
 
-  /** Waits for the output of the agent. A host that is suspended does not delay the end of a session for long. */
+  /** Waits for the output of the agent. An agent host that is suspended does not delay the end of a session for long. */
   async flush(): Promise<void> {
     const patience = new AbortController();
     await Promise.race([this.#call("flush", []), delay(FLUSH_MS, undefined, { signal: patience.signal }).catch(() => undefined)]);
     patience.abort();
   }
 
-  /** Tells the host which requests the client of a turn serves. */
+  /** Tells the agent host which requests the client of a turn serves. */
   clientChanged(turnId: string): void {
     const client = this.#options.hostOf(turnId);
     this.#link?.send({ type: "client", sessionId: this.#sessionId, turnId, client: client === null ? null : abilitiesOf(client) });
@@ -133,7 +133,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
     if (!this.#isDraining) this.#handle();
   }
 
-  /** Handles what was received, once the host knows which of its inputs the next commit contains. */
+  /** Handles what was received, once the agent host knows which of its inputs the next commit contains. */
   #handle(): void {
     const { log } = this.#options;
     const link = this.#link;
@@ -230,8 +230,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   /**
-   * Waits until the events about files are committed. The host does not hold them, and repeats only calls without a result. On a full disk
-   * the agent continues, and the events are committed later.
+   * Waits until the events about files are committed. The agent host does not hold them, and repeats only calls without a result. On a full
+   * disk the agent continues, and the events are committed later.
    */
   async #versionsCommitted(): Promise<void> {
     await this.#options.log.whenPersisted().catch((error: unknown) => {

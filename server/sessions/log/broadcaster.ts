@@ -125,7 +125,7 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
     return recipients;
   }
 
-  /** Sends a message of its own to each connection of a tenant to this gateway. @param frameFor returns null for callers who get none */
+  /** Sends a separate message to each connection of a tenant to this gateway. @param frameFor returns null for callers who get none */
   announceToEach(tenantId: string, frameFor: (caller: Membership) => Buffer | null): void {
     for (const subscriber of this.members(tenantId)) {
       const frame = subscriber.membership ? frameFor(subscriber.membership) : null;

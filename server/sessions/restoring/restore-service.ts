@@ -20,7 +20,7 @@ export interface RestoreServiceOptions {
   warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
 
-/** Restores earlier versions of files, and takes back turns. */
+/** Restores earlier versions of files, and rewinds turns. */
 export class RestoreService implements RestoringHandlers<SessionCall> {
   readonly #options: RestoreServiceOptions;
 

@@ -80,7 +80,7 @@ test("a restored version is the newest one, everyone hears of it, and the next t
   expect(await filesIn(workspace)).toEqual({ "a.txt": "2", "b.txt": "b" });
 });
 
-test("what cannot be restored is refused with its error, and changes nothing", async () => {
+test("what cannot be restored is rejected with its error, and changes nothing", async () => {
   const { agents, client, sessionId, workspace, play } = await stage();
   const turnId = await play("one", { "a.txt": "1" });
   const restore = (path: string, iteration: number) => client.refusal({ type: "restore_file", sessionId, path, iteration });
@@ -100,7 +100,7 @@ test("what cannot be restored is refused with its error, and changes nothing", a
   expect(client.heard.filter(({ type }) => type === "file_restored" || type === "session_rewound")).toEqual([]);
 });
 
-test("taking back turns restores the conversation and the files, and the agent forgets them, but not the log", async () => {
+test("rewinding turns restores the conversation and the files, and the agent forgets them, but not the log", async () => {
   const { agents, gateway, client, sessionId, workspace, play } = await stage();
   await play("one", { "a.txt": "1", "gone/b.txt": "b" });
   await agents.context?.memory.write("remembers");
@@ -129,7 +129,7 @@ test("taking back turns restores the conversation and the files, and the agent f
   expect(await filesIn(new Layout(gateway.dataDir).workspace(fork.id))).toEqual({ "a.txt": "1", "gone/b.txt": "b" });
 });
 
-test("a turn that is sent while turns are taken back runs afterwards", async () => {
+test("a turn that is sent while turns are rewound runs afterwards", async () => {
   const { agents, client, sessionId, play } = await stage();
   const turnId = await play("one", { "a.txt": "1" });
   const [rewound, next] = await Promise.all([
@@ -169,7 +169,7 @@ test("a restore whose events are committed is completed after a crash, any other
   }
 });
 
-test("whatever turns did to files, taking them back leaves the files as they were", async () => {
+test("whatever turns did to files, rewinding them leaves the files as they were", async () => {
   const path = fc.constantFrom("a", "b", "d/x", "d/y/z", "e");
   const files = fc.dictionary(path, fc.option(fc.constantFrom("1", "2", "3"), { nil: null }), { maxKeys: 4 });
   const { client, sessionId, workspace, play } = await stage();

@@ -54,7 +54,7 @@ test("a signed request of GitHub starts the triage", async () => {
     .toMatchObject({ items: [{ cause: "webhook", status: "succeeded", answer: expect.stringContaining("Login fails\n\nSince today.") }] });
 });
 
-test("the summary arrives by mail", async () => {
+test("the summary arrives by email", async () => {
   const mails = await startMailServer();
   mails.accept();
   const gateway = await start({ publicUrl: "https://gateway.example", mail: { smtpUrl: mails.url, from: "gateway@example.com" } });

@@ -21,7 +21,7 @@ let gateway: IdentityGateway;
 let acme: Owner;
 let globex: Owner;
 
-/** Two companies with a tenant and a confirmed mail domain each. */
+/** Two companies with a tenant and a confirmed email domain each. */
 beforeAll(async () => {
   const prepare = async (dataDir: string) => {
     for (const tenantId of ["main", "globex"]) await mkdir(join(dataDir, "tenants", tenantId), { recursive: true });
@@ -151,7 +151,7 @@ test("the people of a company become members by signing in there, and their sess
   expect((await jonas.auth("providers")).body).toEqual({ providers: [], hasOthers: true });
 });
 
-test("a company's provider can claim no address outside of its own domains", async () => {
+test("a single sign-on provider can claim no address outside of its own domains", async () => {
   const provider = await providerOf(globex, "sso", JONAS);
   for (const email of [JONAS.email, "new@acme.example", "ada@example.com", "x@sub.globex.example", "x@globex.example@acme.example"]) {
     const eve = new Person(gateway.url);

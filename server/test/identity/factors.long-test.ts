@@ -11,7 +11,7 @@ function codeOf(uri: string, steps: number): string {
   return new TOTP({ secret }).generate({ timestamp: Date.now() + steps * 30_000 });
 }
 
-test("a code from an app works once, of three at once one gets in, and half a sign-in gives no token", async () => {
+test("a two-factor code works once, of three at once one gets in, and half a sign-in gives no token", async () => {
   const gateway = await shared();
   const owner = await gateway.owner();
   const { body: enrolment } = await owner.auth("two-factor/enable", { password: PASSWORD });

@@ -3,7 +3,7 @@ import { until } from "../fixtures/concordance-process.ts";
 import { IdentityGateway, Person } from "../fixtures/identity-gateway.ts";
 import { startMailServer } from "../fixtures/mail-server.ts";
 
-test("a forgotten password is replaced by a link in a mail, which works once and ends all sessions", async () => {
+test("a forgotten password is replaced by a link in an email, which works once and ends all sessions", async () => {
   const mail = await startMailServer();
   const gateway = await IdentityGateway.start({ SMTP_URL: mail.url });
   const owner = await gateway.owner();
@@ -21,7 +21,7 @@ test("a forgotten password is replaced by a link in a mail, which works once and
     await until("the mail has arrived", () => find() !== undefined);
     return find();
   };
-  // A mail scanner that opens the link is not signed in.
+  // An email scanner that opens the link is not signed in.
   const scanner = new Person(gateway.url);
   expect((await scanner.auth(`verify-email?token=${await linkTo("verify-email")}`)).status).toBe(200);
   expect(scanner.cookies.size).toBe(0);

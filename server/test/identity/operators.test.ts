@@ -32,7 +32,7 @@ test("a member becomes owner by the link, and a connection that is open gets the
   expect((await audit()).status).toBe(200);
 });
 
-test("operators encrypt the secrets of all tenants anew", async () => {
+test("operators re-encrypt the secrets of all tenants", async () => {
   const gateway = await shared();
   const ada = new Person(gateway.url);
   await ada.signIn("ada@example.com");
@@ -82,7 +82,7 @@ test("somebody who has lost password and codes gets back into the same account, 
   expect(await operator(gateway, "recover", "nobody@example.com")).toMatchObject({ code: 1, output: "", errors: /no account/ });
 });
 
-test("mail domains are confirmed, listed and removed", async () => {
+test("email domains are confirmed, listed and removed", async () => {
   const gateway = await shared();
   expect(await operator(gateway, "domains", "list")).toMatchObject({
     code: 0,

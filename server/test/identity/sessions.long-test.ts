@@ -9,7 +9,7 @@ import { TestClient } from "../fixtures/test-client.ts";
 const shared = shareIdentityGateway();
 const EMAIL = "ada@example.com";
 
-test("a device that was approved gets tokens; of five uses at once one gets the next refresh token, and a refused tenant uses none up", async () => {
+test("a device that was approved gets tokens; of five uses at once one gets the next refresh token, and a rejected tenant uses none up", async () => {
   const gateway = await shared();
   const owner = await gateway.owner();
   const refreshToken = await deviceOf(gateway, owner);
@@ -74,7 +74,7 @@ test("while signing keys are replaced under load no good token is rejected, what
   database.close();
 });
 
-test("a changed password ends all other sessions, and weak ones are refused", async () => {
+test("a changed password ends all other sessions, and weak ones are rejected", async () => {
   const gateway = await shared();
   const [person, other] = [new Person(gateway.url), new Person(gateway.url)];
   for (const one of [person, other]) expect((await one.signIn(EMAIL)).status).toBe(200);

@@ -26,7 +26,7 @@ test("who has allowed a device, cannot sign it in after the password was changed
   expect((await device.auth("device/token", deviceGrant(code.device_code))).status).toBe(400);
 });
 
-test("a reset by mail removes no passkey and no codes, and confirms the address only without them", async () => {
+test("a reset by email removes no passkey and no codes, and confirms the address only without them", async () => {
   const { ada, open } = await startWithAccount();
   const database = open();
   const id = database.prepare("SELECT id FROM user").pluck().get();

@@ -70,7 +70,7 @@ export class AcpSession implements Subscriber {
   #isClosed = false;
   /** Sequence number of the last handled event. */
   #position = 0;
-  /** Parts of the log that a replay omits, because their turns were taken back. */
+  /** Parts of the log that a replay omits, because their turns were rewound. */
   #omitted: readonly LogRange[] = [];
   #awaited: { seq: number; resolve: () => void }[] = [];
 

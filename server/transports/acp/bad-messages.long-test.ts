@@ -30,7 +30,7 @@ test.each([
   ["an id beyond what can be repeated exactly", '{"jsonrpc":"2.0","id":9007199254740993,"method":"initialize"}', -32600, "INVALID_REQUEST"],
   ["a method that is no text", '{"jsonrpc":"2.0","method":5}', -32600, "INVALID_REQUEST"],
   ["an answer to nothing without an id", '{"jsonrpc":"2.0","result":{}}', -32600, "INVALID_REQUEST"],
-])("%s is refused with the id null, and the connection stays", async (_name, text, code, name) => {
+])("%s is rejected with the id null, and the connection stays", async (_name, text, code, name) => {
   const { url } = await startTestGateway();
   const client = await RawClient.open(url);
   expect((await answerTo(client, text)).error).toMatchObject({ code, data: { code: name } });
@@ -60,7 +60,7 @@ test.each([
   ["parameters in an array", '{"jsonrpc":"2.0","id":7,"method":"initialize","params":[1]}', -32600],
   ["parameters that are a text", '{"jsonrpc":"2.0","id":7,"method":"initialize","params":"no"}', -32600],
   ["no method", '{"jsonrpc":"2.0","id":7}', -32600],
-])("%s are refused with the id of the call", async (_name, text, code) => {
+])("%s are rejected with the id of the call", async (_name, text, code) => {
   const { url } = await startTestGateway();
   const client = await RawClient.open(url);
   client.send(text);
@@ -97,14 +97,14 @@ test.each([
   ["session/new", SESSION],
   ["session/list", {}],
   ["session/prompt", { sessionId: "x", prompt: [] }],
-])("%s before initialize is refused, and initialize is still taken", async (method, params) => {
+])("%s before initialize is rejected, and initialize is still taken", async (method, params) => {
   const { url } = await startTestGateway();
   const client = await RawClient.open(url);
   expect(await client.call(method, params)).toMatchObject({ error: { code: -32600, data: { code: "INVALID_REQUEST" } } });
   await client.result("initialize", { protocolVersion: 1 });
 });
 
-test("initializing a second time is refused, and changes nothing", async () => {
+test("initializing a second time is rejected, and changes nothing", async () => {
   const { url } = await startTestGateway();
   const client = await RawClient.initialized(url);
   expect(await client.refusal("initialize", { protocolVersion: 1, clientCapabilities: { terminal: true } })).toBe("INVALID_REQUEST");
@@ -184,7 +184,7 @@ test.each([
   ["a block of no known type", [{ type: "hologram" }]],
   ["a text that is too long", [{ type: "text", text: "x".repeat(100_001) }]],
   ["an image that is no base64", [{ type: "image", mimeType: "image/png", data: "%%%" }]],
-])("a prompt of %s is refused, and no turn is run", async (_name, blocks) => {
+])("a prompt of %s is rejected, and no turn is run", async (_name, blocks) => {
   const { url } = await startTestGateway();
   const client = await RawClient.initialized(url);
   const { sessionId } = await client.result("session/new", SESSION);
@@ -193,7 +193,7 @@ test.each([
   await client.result("session/prompt", { sessionId, prompt: [{ type: "text", text: "x".repeat(100_000) }] });
 });
 
-test("a method that is not known is refused by its name, with or without a leading underscore", async () => {
+test("a method that is not known is rejected by its name, with or without a leading underscore", async () => {
   const { url } = await startTestGateway();
   const client = await RawClient.initialized(url);
   for (const method of ["session/fork", "_vendor.example/thing", "", "constructor", "__proto__", "toString"]) {
@@ -247,7 +247,7 @@ test("a message of 16 MiB is taken, and one byte more ends the connection with 1
   expect((await client.closed).code).toBe(1009);
 });
 
-test("nesting as deep as is allowed is taken, and one level more is refused", async () => {
+test("nesting as deep as is allowed is taken, and one level more is rejected", async () => {
   const { url } = await startTestGateway();
   const client = await RawClient.initialized(url);
   const nested = (depth: number) =>
@@ -278,7 +278,7 @@ test("more calls at once than may wait are all answered, in good time", async ()
   expect(answers.every(({ result }) => result !== undefined)).toBe(true);
 });
 
-test("whatever bytes come, the gateway goes on answering", async () => {
+test("whatever bytes come, the gateway keeps answering", async () => {
   const { url } = await startTestGateway();
   const client = await RawClient.initialized(url);
   const anything = fc.oneof(

@@ -32,7 +32,7 @@ test("a prompt is cancelled although its turn has not been accepted yet", async 
   expect(await next).toMatchObject({ stopReason: "end_turn" });
 });
 
-test("a prompt whose call is taken back ends as cancelled, and no other one does", async () => {
+test("a prompt whose call is cancelled ends as cancelled, and no other one does", async () => {
   const { agents, editor, sessionId } = await scriptedSession();
   const other = await openSession(editor, "scripted");
   const untouched = prompt(editor, other, "stay");
@@ -56,7 +56,7 @@ test("cancelling when nothing runs changes nothing", async () => {
   expect(await answered).toMatchObject({ stopReason: "end_turn" });
 });
 
-test("an open permission is taken back when its turn is cancelled, and a late answer harms nobody", async () => {
+test("an open permission is withdrawn when its turn is cancelled, and a late answer harms nobody", async () => {
   const asked = Promise.withResolvers<void>();
   const withdrawn = Promise.withResolvers<void>();
   const { agents, editor, sessionId } = await scriptedSession({
@@ -88,7 +88,7 @@ test("a queued prompt that is cancelled never runs", async () => {
   expect(await second).toMatchObject({ stopReason: "cancelled" });
 });
 
-test("a prompt while a turn runs is refused unless it says what to do then", async () => {
+test("a prompt while a turn runs is rejected unless it says what to do then", async () => {
   const { agents, editor, sessionId } = await scriptedSession();
   const first = prompt(editor, sessionId, "first");
   const turn = await agents.next();

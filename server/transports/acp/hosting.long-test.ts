@@ -158,7 +158,7 @@ test("modes and options of the agent reach the client, and what the client sets 
   expect(editor.frames.some((frame) => "method" in frame && frame.method === methods.client.session.requestPermission)).toBe(false);
 });
 
-test("a mode, an option or a value that the agent does not know is refused by its field, and changes nothing", async () => {
+test("a mode, an option or a value that the agent does not know is rejected by its field, and changes nothing", async () => {
   const gateway = await startTestGateway();
   const editor = await OfficialClient.connect(gateway.url);
   const sessionId = await openSession(editor, "coding-agent");

@@ -29,7 +29,7 @@ test("without a token everything but initialize and authenticate asks for one, a
   await client.result("session/new", SESSION);
 });
 
-test("a token that is not valid is refused, and a valid one is taken afterwards", async () => {
+test("a token that is not valid is rejected, and a valid one is taken afterwards", async () => {
   const { url } = await startTestGateway({ withTokens: true });
   const client = await RawClient.initialized(url);
   expect(await client.call("authenticate", { methodId: "token", _meta: { token: "rubbish" } })).toMatchObject({
@@ -224,7 +224,7 @@ test("what another tenant's editor has open is not told of renamed sessions", as
   expect(JSON.stringify(theirs.heard)).not.toContain("Secret name");
 });
 
-test("who is removed from a tenant loses the connection, with a code that says not to come back", async () => {
+test("who is removed from a tenant loses the connection, with a code that says not to reconnect", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const admin = await gateway.connect(OWNER);
   const member = await RawClient.initialized(gateway.url, { token: "acme~bob" });
@@ -244,7 +244,7 @@ test("a connection ends with its token", async () => {
   expect(await client.closed).toMatchObject({ code: CLOSE_CODES.NOT_AUTHENTICATED, reason: "The token has expired." });
 });
 
-test("a page of another origin is refused, and a WebSocket elsewhere as well", async () => {
+test("a page of another origin is rejected, and a WebSocket elsewhere as well", async () => {
   const { url } = await startTestGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example.com"] } });
   await expect(RawClient.open(url, { token: OWNER, origin: "https://evil.example.com" })).rejects.toThrow("403");
   await RawClient.open(url, { token: OWNER, origin: "https://app.example.com" });

@@ -83,7 +83,7 @@ test("closing and loading a session at once answers both, and the prompt", async
   expect(await again).toMatchObject({ result: { stopReason: "end_turn" } });
 });
 
-test("logging out answers open prompts, and their turns go on", async () => {
+test("logging out answers open prompts, and their turns continue", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await RawClient.initialized(gateway.url, { token: OWNER });

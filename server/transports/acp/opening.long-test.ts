@@ -68,7 +68,7 @@ test("a session is loaded by another folder's client with paths below that folde
   expect(new Set(paths)).toEqual(new Set(["C:\\work\\hello.mjs"]));
 });
 
-test("a session that is resumed is not replayed, and goes on", async () => {
+test("a session that is resumed is not replayed, and continues", async () => {
   const { url } = await startTestGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first, "echo");

@@ -79,7 +79,7 @@ export class SessionMethods {
     await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     const { agentType = catalogue.defaultType(), ...fields } = newSessionMeta(params._meta);
     const { session: created } = await sessions.createSession(
-      // An editor has files of its own.
+      // An editor has its own files.
       { type: "create_session", agentType, repository: null, ...fields },
       this.#call(caller, null),
       params.cwd,

@@ -11,7 +11,7 @@ const PIECE_LENGTH = 60 * 1024;
 /** Returns a distinguishable chunk of text. */
 const piece = (index: number) => `<${index}>`.padEnd(PIECE_LENGTH, "x");
 
-test("a client that does not read is ended with a code that says to come back, and slows nobody", async () => {
+test("a client that does not read is ended with a code that says to reconnect, and slows nobody", async () => {
   const { agents, gateway, sessionId } = await scriptedSession();
   const [slow, quick] = [await RawClient.initialized(gateway.url), await RawClient.initialized(gateway.url)];
   for (const client of [slow, quick]) await client.result("session/resume", { sessionId, cwd: "/somewhere", mcpServers: [] });

@@ -63,7 +63,7 @@ test("every tool call that was shown has ended when the prompt is answered", asy
   expect(new Set(states.values())).toEqual(new Set(["completed"]));
 });
 
-test("a permission that is refused is refused at the agent, and the turn goes on", async () => {
+test("a permission that is rejected is rejected at the agent, and the turn continues", async () => {
   const { url } = await startTestGateway();
   const editor = await OfficialClient.connect(url, {
     permission: ({ options }) => ({

@@ -9,7 +9,7 @@ const LINGER_MS = 2000;
  * Writes a problem to a raw socket and closes the connection. For requests that have no response object: those that could not be
  * parsed, and upgrades.
  *
- * @param problem may have members of its own, as RFC 9457 section 3.2 allows
+ * @param problem may have its own members, as RFC 9457 section 3.2 allows
  * @param extra more headers
  */
 export function endWithProblem<Problem extends ProblemDetails>(

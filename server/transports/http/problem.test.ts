@@ -9,6 +9,6 @@ test.each([
   ["INTERNAL", { retryAfterMs: 5000 }, "5"],
   ["INTERNAL", {}, undefined],
   ["CONFLICT", {}, undefined],
-] as const)("a problem that passes says when to come again: %s %o", (code, facts, expected) => {
+] as const)("a problem that passes says when to retry: %s %o", (code, facts, expected) => {
   expect(problemHeaders(toProblem(new GatewayError(code, "No.", facts), "mine"))["retry-after"]).toBe(expected);
 });

@@ -80,14 +80,14 @@ test("whatever cannot be routed is answered with a problem, and the gateway serv
   }
 });
 
-test("a refused upgrade repeats the request's id, and says which version of WebSockets is spoken", async () => {
+test("a rejected upgrade repeats the request's id, and says which version of WebSockets is spoken", async () => {
   const gateway = await startTestGateway();
   const answer = await exchange(gateway.url, upgrade(`${KEY}Sec-WebSocket-Version: 7\r\nX-Request-Id: mine\r\n`));
   expect(answer.headers).toMatchObject({ "x-request-id": "mine", "sec-websocket-version": "13" });
   expect(JSON.parse(answer.body)).toMatchObject({ instance: "mine" });
 });
 
-test("a refused upgrade that wants a token says how", async () => {
+test("a rejected upgrade that wants a token says how", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const answer = await exchange(gateway.url, upgrade(`${KEY}${VERSION}Authorization: Bearer nonsense\r\n`));
   expect(answer.status).toBe(401);
@@ -115,7 +115,7 @@ test("bytes that are no HTTP behind a stream end the connection, and nothing is 
   expect(received.match(/HTTP\/1\.1/g)).toHaveLength(1);
 });
 
-test("an OPTIONS that is none of a browser's is answered, not refused in plain text", async () => {
+test("an OPTIONS that is none of a browser's is answered, not rejected in plain text", async () => {
   const gateway = await startTestGateway();
   const response = await gateway.request("OPTIONS", "/api/v1/sessions");
   expect(response.status).toBe(204);

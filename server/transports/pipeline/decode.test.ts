@@ -6,7 +6,7 @@ import { decode, depthOf } from "./decode.ts";
 const SESSION = "11111111-1111-4111-8111-111111111111";
 const bytes = (value: unknown) => Buffer.from(typeof value === "string" ? value : JSON.stringify(value));
 
-/** The code that a frame is refused with, or the type of the message that it is. */
+/** The code that a frame is rejected with, or the type of the message that it is. */
 function verdict(frame: Buffer, isBinary = false): string {
   const decoded = decode(frame, isBinary);
   return "refusal" in decoded ? decoded.refusal.code : decoded.row.type;

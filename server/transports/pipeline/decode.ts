@@ -43,7 +43,7 @@ export function decode(frame: Buffer, isBinary: boolean): DecodedMessage | Undec
 /** Parses JSON. Returns the error instead of throwing it. */
 export function parseJson(bytes: Buffer): unknown {
   if (!isUtf8(bytes)) return new GatewayError("INVALID_JSON", "The text is not valid UTF-8.");
-  // A byte order mark stays in place: JSON.parse refuses it, as RFC 8259 section 8.1 forbids it.
+  // A byte order mark stays in place: JSON.parse rejects it, as RFC 8259 section 8.1 forbids it.
   const text = bytes.toString("utf8");
   if (hasMoreBrackets(text, LIMITS.jsonDepth) && depthOf(text) > LIMITS.jsonDepth) {
     return new GatewayError("INVALID_JSON", `Arrays and objects exceed the maximum nesting depth of ${LIMITS.jsonDepth} levels.`);

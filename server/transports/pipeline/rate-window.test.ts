@@ -19,7 +19,7 @@ test("a message is admitted when it comes as late as it was told to, and not a m
   expect(late.admit(5000 + messageWindow).kind).toBe("admitted");
 });
 
-test("messages that were refused do not count", () => {
+test("messages that were rejected do not count", () => {
   const window = new RateWindow();
   for (let count = 0; count < messagesPerWindow; count++) window.admit(0);
   for (let count = 0; count < 1000; count++) window.admit(messageWindow - 1);
@@ -71,6 +71,6 @@ test("a flood too is told when its next message would be heard", () => {
   expect(window.admit(last + 1)).toEqual({ kind: "flooding", retryAfterMs: messageWindow - 1 });
 });
 
-test("a quiet window in between starts the count anew", () => {
+test("a quiet window in between resets the count", () => {
   expect(flood(limitedWindowsBeforeClose, 1)).not.toContain("flooding");
 });

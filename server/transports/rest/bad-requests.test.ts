@@ -200,7 +200,7 @@ test("a required query parameter that is missing is 400 and named; one that nobo
   expect((await gateway.request("GET", "/api/v1/sessions?nobody=knows&limit=2&__proto__=x&constructor=y")).status).toBe(200);
 });
 
-test("a session id in a path that is none is refused, or nothing is found, and no path leaves the API", async () => {
+test("a session id in a path that is none is rejected, or nothing is found, and no path leaves the API", async () => {
   const gateway = await startTestGateway();
   const uuid = randomUUID();
   const noIds = ["..%2f..%2fetc", "%2e%2e", "nonsense", "%00", "..", "1", `${uuid}x`, `${uuid}%0a`, "%F0%9F%92%A1", "a".repeat(4000)];
@@ -214,7 +214,7 @@ test("a session id in a path that is none is refused, or nothing is found, and n
   }
 });
 
-test("an iteration in a path that is no number above zero is refused", async () => {
+test("an iteration in a path that is no number above zero is rejected", async () => {
   const gateway = await startTestGateway();
   const sessionId = await (await gateway.connect()).createSession();
   for (const iteration of ["0", "-1", "1.5", "a", "%20", "1e1", "9".repeat(400)]) {
@@ -244,7 +244,7 @@ test("a body that breaks a rule is 400 and names the field, and nothing changes"
   expect(diskState(gateway.dataDir)).toEqual(before);
 });
 
-test("a body that is no JSON, or no object, is refused and creates nothing", async () => {
+test("a body that is no JSON, or no object, is rejected and creates nothing", async () => {
   const gateway = await startTestGateway();
   const deep = LIMITS.jsonDepth - 1;
   const bodies: [string, string][] = [
@@ -265,7 +265,7 @@ test("a body that is no JSON, or no object, is refused and creates nothing", asy
   expect(await (await gateway.request("GET", "/api/v1/sessions")).json()).toEqual({ items: [], nextCursor: null });
 });
 
-test("a body that is not UTF-8 is refused", async () => {
+test("a body that is not UTF-8 is rejected", async () => {
   const gateway = await startTestGateway();
   const body = Buffer.concat([Buffer.from('{"agentType":"echo","name":"'), Buffer.from([0xff]), Buffer.from('"}')]);
   const response = await fetch(`${gateway.url}/api/v1/sessions`, { method: "POST", body, headers: { "content-type": "application/json" } });
@@ -314,7 +314,7 @@ test("a body of the largest size is read, one byte more is 413, however it comes
   expect((await gateway.request("GET", "/health")).status).toBe(200);
 });
 
-test("a header that breaks a rule is refused and named", async () => {
+test("a header that breaks a rule is rejected and named", async () => {
   const gateway = await startTestGateway();
   const sessionId = await (await gateway.connect()).createSession();
   for (const key of ["", "a".repeat(256)]) {

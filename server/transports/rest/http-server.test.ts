@@ -140,7 +140,7 @@ test.each([
     "a length and chunks",
     "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
   ],
-])("%s is refused without a stack or a path of this machine, and the gateway serves on", async (_name, bytes) => {
+])("%s is rejected without a stack or a path of this machine, and the gateway serves on", async (_name, bytes) => {
   const gateway = await startTestGateway();
   const answer = await exchange(gateway.url, bytes);
   expect(answer).toMatch(/^HTTP\/1\.1 4\d\d /);

@@ -216,7 +216,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, visits: Visits, options: 
       const input = { ...target, closed, end, address, requestId: request.id };
       const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, log);
       try {
-        // A stream of events would go on for ever. A download ends by itself.
+        // A stream of events would never end. A download ends by itself.
         const isEndless = answer.headers["content-type"]?.startsWith(SSE_TYPE) ?? false;
         if (isEndless && caller !== null && !reply.raw.closed) access.hold(response, caller, row.permission);
         reply.code(answer.status).headers({ ...answer.headers, "x-request-id": request.id });

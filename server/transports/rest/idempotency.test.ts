@@ -89,7 +89,7 @@ test("of many requests at once with one key one is done, and the others are repl
   expect(await create(gateway, "key")).toMatchObject({ status: 201, replayed: true });
 });
 
-test("a key whose request was refused may be used again, for whatever", async () => {
+test("a key whose request was rejected may be used again, for whatever", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   expect(await post(gateway, "/sessions", "key", { agentType: "nobody" })).toMatchObject({ status: 404 });
   expect(await post(gateway, "/sessions", "key", { agentType: 7 })).toMatchObject({ status: 400 });

@@ -44,7 +44,7 @@ const TIMEOUT_MS = 30_000;
 /** Serves the endpoints by which people sign in. */
 export function addIdentityRoutes(app: FastifyInstance, options: IdentityRoutesOptions): void {
   app.removeAllContentTypeParsers();
-  // Pages of other sites can send this type only after a preflight request, which the gateway refuses.
+  // Pages of other sites can send this type only after a preflight request, which the gateway rejects.
   app.addContentTypeParser("application/json", { parseAs: "buffer", bodyLimit: BODY_BYTES }, (_request, body, done) => done(null, body));
   const handler = (request: FastifyRequest, reply: FastifyReply) => forward(request, reply, options);
   for (const path of FORWARDED.GET) app.get(`${AUTH_PATH}/${path}`, handler);

@@ -59,7 +59,7 @@ test("only pages of allowed origins connect, also below a path prefix", async ()
   }
 });
 
-test("a connection ends for good with its API key or its membership, and is lost at a shutdown", async () => {
+test("a connection ends permanently with its API key or its membership, and is lost at a shutdown", async () => {
   const gateway = await startRoomsGateway({ predefinedRooms });
   const created = await gateway.request("POST", "/api/v1/api-keys", { token: OWNER, body: { name: "Bot", permissions: ["room:read"] } });
   const { id, key } = (await created.json()) as { id: string; key: string };

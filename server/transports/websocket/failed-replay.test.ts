@@ -41,7 +41,7 @@ test("who joins again after a replay that failed hears what is live", async () =
   expect((await client.runTurn(broken, "again")).type).toBe("turn_complete");
 });
 
-test("a replay that is begun anew before it fails is not ended by the failure of the old one", async () => {
+test("a replay that is restarted before it fails is not ended by the failure of the old one", async () => {
   const { client, broken } = await withBrokenLog();
   client.send({ type: "join_session", sessionId: broken, afterSeq: 0, ref: "old" });
   expect((await client.join(broken)).resume).toBe("live");

@@ -68,7 +68,7 @@ test("in dev mode any token is answered with the same identity", async () => {
   expect(reply.ref).toBeDefined();
 });
 
-test("a client that must authenticate is refused everything else, and let in by a token", async () => {
+test("a client that must authenticate is rejected everything else, and let in by a token", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const client = TestClient.open(gateway.url);
   expect(await client.next("welcome")).toMatchObject({ requiresAuth: true });
@@ -109,14 +109,14 @@ test("a page is told to offer a name beside its token, as its browser would not 
   }
 });
 
-test("a wrong token at the upgrade is refused with 401, before any WebSocket is opened", async () => {
+test("a wrong token at the upgrade is rejected with 401, before any WebSocket is opened", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const { status, body } = await upgrade(gateway.url, "/ws", { authorization: "Bearer nonsense" });
   expect(status).toBe(401);
   expect(JSON.parse(body)).toMatchObject({ code: "AUTH_FAILED", status: 401 });
 });
 
-test("a version that nobody speaks is refused with 400 and the list of versions", async () => {
+test("a version that nobody speaks is rejected with 400 and the list of versions", async () => {
   const gateway = await startTestGateway();
   const { status, body } = await upgrade(gateway.url, "/ws", { "sec-websocket-protocol": "diminuendo.v7" });
   expect(status).toBe(400);

@@ -9,7 +9,7 @@ export class Handlers<Args extends unknown[]> {
     return () => void this.#handlers.delete(entry);
   }
 
-  /** Calls all. The error of one is thrown later, as that of an event listener is, so that the others and the client go on. */
+  /** Calls all. The error of one is thrown later, as that of an event listener is, so that the others and the client continue. */
   call(...args: Args): void {
     for (const { handler } of [...this.#handlers]) {
       try {

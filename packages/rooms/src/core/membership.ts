@@ -82,7 +82,7 @@ export class Membership implements ReplaySink {
     this.#replay = null;
     replaying.delete(this);
     this.#names = audience.add(this.#transport, this.#names);
-    // A position of its own: a cursor from before the end of the replay must not cover the replayed events.
+    // Its own position: a cursor from before the end of the replay must not cover the replayed events.
     this.liveSince = ++clock.position;
     notify({ type: "synced", roomId, seq }, [this.#transport]);
   }

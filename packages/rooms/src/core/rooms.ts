@@ -109,7 +109,7 @@ export class Rooms {
     return known;
   }
 
-  /** Removes a room and its events, but not its stored definition. Clients are told first. */
+  /** Removes a room and its events, but not its stored definition. Clients are notified first. */
   async forget(roomId: string): Promise<void> {
     const room = this.#rooms.get(roomId);
     if (room === undefined) return;

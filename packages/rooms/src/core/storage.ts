@@ -12,7 +12,7 @@ export interface IdentifiedEvent {
   readonly ts: number;
 }
 
-/** Newest events that were removed from a log, by name. `*` stands for all names without a definition of their own. */
+/** Newest events that were removed from a log, by name. `*` stands for all names without their own definition. */
 export type RemovedEvents = Readonly<Record<string, number>>;
 
 /** The log of a room. */

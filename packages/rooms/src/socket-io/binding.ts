@@ -35,7 +35,7 @@ export class SocketIoBinding {
   readonly #arrivals = new WeakMap<Socket, IncomingClient>();
   /** Connections of Engine.IO whose client is being authenticated, or was rejected. */
   readonly #attempts = new WeakSet<object>();
-  /** Whether the application has namespaces of its own, which may use a connection after the rooms have left it. */
+  /** Whether the application has its own namespaces, which may use a connection after the rooms have left it. */
   #isShared = false;
   #isClosed = false;
 

@@ -63,7 +63,7 @@ export class Connection implements Transport {
     return this.admission.rooms;
   }
 
-  /** Ends it for good: the client leaves its rooms and does not reconnect. @param reason sent as `dialogue:error` */
+  /** Ends it permanently: the client leaves its rooms and does not reconnect. @param reason sent as `dialogue:error` */
   close(reason?: Failure): void {
     if (!this.socket.connected) return;
     if (reason !== undefined) this.socket.emit("dialogue:error", reason);

@@ -4,7 +4,7 @@ import { columns } from "./columns.ts";
 import { CommandFailure } from "./command-failure.ts";
 import type { OperatorCommand } from "./operator-command.ts";
 
-/** Lists the confirmed mail domains, by default those of all tenants. */
+/** Lists the confirmed email domains, by default those of all tenants. */
 export const listDomains: OperatorCommand = async ({ platform, tenant }, { tenantId }) => {
   const isWanted = tenantId === null ? () => true : (of: string) => of === tenant(tenantId);
   const domains = (await new EmailDomains(platform, Date.now).list()).filter((domain) => isWanted(domain.tenantId));

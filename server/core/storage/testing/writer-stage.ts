@@ -56,7 +56,7 @@ export class WriterStage {
     return stage;
   }
 
-  /** Writes a segment of the journal, and returns its end. */
+  /** Writes a segment of the write-ahead log, and returns its end. */
   async write(segment: number, drafts: SectionDraft[]): Promise<JournalPosition> {
     const { bytes } = encodeBatch(drafts);
     await writeFile(join(this.layout.journal, segmentName(segment)), bytes);

@@ -20,7 +20,7 @@ export interface Plan {
   readonly outcome: Outcome | null;
 }
 
-/** Decides how a run goes on. Pure. @param steps in an order in which each follows the steps that it waits for */
+/** Decides the next steps of a run. Pure. @param steps in an order in which each follows the steps that it waits for */
 export function planRun(steps: readonly StepOrder[], states: ReadonlyMap<string, StepStatus>): Plan {
   const current = new Map(states);
   const start: string[] = [];

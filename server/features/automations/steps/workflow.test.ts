@@ -20,7 +20,7 @@ async function begin(steps: readonly AutomationStep[], more: object = {}, option
 
 const statuses = ({ steps = [] }: RecordedRun) => steps.map(({ name, status }) => `${name} ${status}`);
 
-test("parallel steps, a decision and a session that goes on: each prompt has the results of the steps before", async () => {
+test("parallel steps, a decision and a session that continues: each prompt has the results of the steps before", async () => {
   const { automated, agents, runId } = await begin([
     agent("plan"),
     agent("check", { after: [] }),

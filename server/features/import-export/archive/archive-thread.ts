@@ -50,7 +50,7 @@ export async function both<One, Other>(one: Promise<One>, other: Promise<Other>)
   return [await one, await other];
 }
 
-/** Runs a function with a thread of its own, which does the compressing, hashing and parsing, so that turns are not delayed. */
+/** Runs a function with its own thread, which does the compressing, hashing and parsing, so that turns are not delayed. */
 export async function withArchiveThread<Target, Result>(
   work: ThreadStart["work"],
   { root, limits, tally, signal }: ArchiveThreadOptions,

@@ -4,7 +4,7 @@ import type { Layout } from "../../../core/storage/layout.ts";
 import { derivedId } from "../derived-id.ts";
 
 /**
- * IDs among the given ones that a tenant has or had. The ID of a deleted session is not free: the commit journal may still contain its
+ * IDs among the given ones that a tenant has or had. The ID of a deleted session is not free: the write-ahead log may still contain its
  * deletion, which would be applied again after a crash.
  */
 const USED = `

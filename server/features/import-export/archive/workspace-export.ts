@@ -18,7 +18,7 @@ export interface WorkspaceVisitor {
 export interface WorkspaceOptions {
   /** Further folders that are left out without a report. */
   readonly skipped: ReadonlySet<string>;
-  /** Beginning of the names of the entries. */
+  /** Name prefix of the entries. */
   readonly prefix: string;
   readonly maxFileBytes: number;
 }

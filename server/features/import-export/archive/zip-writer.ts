@@ -44,7 +44,7 @@ const SAMPLE_BYTES = 4096;
 const DIRECTORY_BATCH = 1000;
 
 /**
- * Writes a ZIP archive, synchronously. Unlike `yazl` it takes linear time for many entries, can take entries back, and keeps the
+ * Writes a ZIP archive, synchronously. Unlike `yazl` it takes linear time for many entries, can remove entries again, and keeps the
  * compression ratio within the limit of imports.
  */
 export class ZipWriter {
@@ -101,7 +101,7 @@ export class ZipWriter {
     this.#written.push(written);
   }
 
-  /** Returns all entries for `addPart` of another writer, and begins anew. They are valid until the next entry is added. */
+  /** Returns all entries for `addPart` of another writer, and starts over. They are valid until the next entry is added. */
   takePart(): ZipPart {
     const part = { path: this.#path, written: [...this.#written], end: this.mark };
     this.rollBack({ entries: 0, offset: 0, bytes: 0 });

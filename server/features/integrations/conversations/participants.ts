@@ -10,7 +10,7 @@ export class Participants {
   readonly #tenantId: string;
   readonly #strangers: string | null;
 
-  /** @param strangers member with whose permissions people act who are no members; null if they are refused */
+  /** @param strangers member with whose permissions people act who are no members; null if they are rejected */
   constructor(
     { storage, members }: { storage: Pick<Storage, "query">; members: Pick<MemberDirectory, "current" | "read"> },
     tenantId: string,
@@ -22,7 +22,7 @@ export class Participants {
     this.#strangers = strangers;
   }
 
-  /** Returns the member who a person is, or acts for; null if they are refused. An address that several members have proves nothing. */
+  /** Returns the member who a person is, or acts for; null if they are rejected. An address that several members have proves nothing. */
   async memberFor({ email }: Person): Promise<Member | null> {
     const found = email === null ? [] : await this.#withEmail(email);
     const userId = found.length === 1 ? found[0] : this.#strangers;

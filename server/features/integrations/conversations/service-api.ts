@@ -13,7 +13,7 @@ export interface ServiceApiOptions {
   readonly fetch: typeof fetch;
   /** Ends all requests that wait. */
   readonly signal: AbortSignal;
-  /** Returns how long to wait before any further request, in ms, because the service has refused one; null if it has not. */
+  /** Returns how long to wait before any further request, in ms, because the service has rejected one; null if it has not. */
   readonly waitOf: (response: ServiceResponse) => number | null;
 }
 
@@ -30,7 +30,7 @@ export class ServiceApi {
   }
 
   /**
-   * Sends a request, again after each refusal because of its rate. Other failures are not repeated: the service may have acted.
+   * Sends a request, again after each rejection because of its rate. Other failures are not repeated: the service may have acted.
    *
    * @throws Error if there is no response
    */

@@ -47,7 +47,7 @@ export class SettingsCheck {
   /**
    * Makes sure that an account of a service, such as a workspace, belongs to one tenant only.
    *
-   * @param url URL of the service's API. Other installations have accounts of their own, with any ID
+   * @param url URL of the service's API. Other installations have their own accounts, with any ID
    * @param accountId ID with which the name of the account ends that the integration returns from `check`
    * @throws GatewayError CONFLICT if another tenant has connected it
    */

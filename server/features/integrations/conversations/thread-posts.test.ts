@@ -31,7 +31,7 @@ const PERMISSION = {
   ],
 };
 
-test("an answer grows in one post, and goes on below a request", () => {
+test("an answer grows in one post, and continues below a request", () => {
   const posts = postsOf(
     log(
       STARTED,

@@ -8,7 +8,7 @@ export interface Repository {
 
 /** Returns the URL at which the repositories of an API are, without a trailing slash. Pure. */
 export function gitHostOf({ apiUrl }: Pick<GithubAccess, "apiUrl">): string {
-  // Installations of one's own have the API in a folder, those that GitHub runs have it on a host of its own.
+  // Installations of one's own have the API in a folder, those that GitHub runs have it on its own host.
   return apiUrl.endsWith("/api/v3") ? apiUrl.slice(0, -"/api/v3".length) : apiUrl.replace("://api.", "://");
 }
 

@@ -51,7 +51,7 @@ const SILENCE_MS = 120_000;
 
 /**
  * A server on loopback by which git reaches GitHub. It adds the token of the tenant, so that neither agents nor their commands have it. Each
- * session has a key of its own, which is good for one repository.
+ * session has its own key, which is good for one repository.
  */
 export class GitProxy {
   readonly #options: GitProxyOptions;

@@ -5,7 +5,7 @@ import { safeMessage } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { conditionalFetch } from "./conditional-fetch.ts";
 
-/** Address of GitHub's API, unless a tenant has an installation of its own. */
+/** Address of GitHub's API, unless a tenant has its own installation. */
 export const GITHUB_API = "https://api.github.com";
 /** Time for an answer of GitHub in ms, and its maximum size in bytes. */
 const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };

@@ -22,7 +22,7 @@ export interface RepositoryClonesOptions {
   readonly storage: Storage;
   /** Returns the record of a session. @throws GatewayError SESSION_NOT_FOUND */
   readonly recordOf: (tenantId: string, sessionId: string) => Promise<SessionRecord>;
-  /** Stores the state of a session's repository, and tells the tenant. */
+  /** Stores the state of a session's repository, and notifies the tenant. */
   readonly changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
@@ -37,7 +37,7 @@ interface RunningClone {
 const CLONES_AT_ONCE = 4;
 /** Steps of the progress that people see, in percent. */
 const STEP = 5;
-/** Beginning of the names of folders with incomplete clones, beside the workspace. */
+/** Name prefix of folders with incomplete clones, beside the workspace. */
 const INCOMPLETE = "clone-";
 const CANCELLED = "Cloning the repository was cancelled.";
 

@@ -4,10 +4,10 @@ import { retryAfterOf, ServiceApi, type ServiceResponse } from "../conversations
 
 /** Kinds of errors after which the same request may succeed later, also with another key. */
 const PASSING = new Set(["authentication error", "ratelimited", "network error", "internal error", "lock timeout", "forbidden", "unknown"]);
-/** Wait after a refusal because of the rate that does not say when to continue, in ms. */
+/** Wait after a rejection because of the rate that does not say when to continue, in ms. */
 const WAIT_MS = 60_000;
 
-/** Linear has refused a request for a reason that may pass. */
+/** Linear has rejected a request for a reason that may pass. */
 export class LinearError extends Error {
   override readonly name = "LinearError";
 }
@@ -53,7 +53,7 @@ function errorsIn(body: unknown): { readonly type: string; readonly code: string
   });
 }
 
-/** Linear refuses requests that exceed a rate with a code in the body, and says in a header when there is room again. */
+/** Linear rejects requests that exceed a rate with a code in the body, and says in a header when there is room again. */
 function waitOf(response: ServiceResponse, now: number): number | null {
   const isLimited = errorsIn(response.body).some(({ code, type }) => code === "RATELIMITED" || type === "ratelimited");
   if (!isLimited) return retryAfterOf(response);

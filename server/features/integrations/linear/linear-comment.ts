@@ -1,7 +1,7 @@
 import type { PostContext } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 
-/** Maximum length of a comment in characters. A longer answer goes on in further comments. */
+/** Maximum length of a comment in characters. A longer answer continues in further comments. */
 const MAX_LENGTH = 20_000;
 
 /** Presents a post as comments in Markdown. Pure. */

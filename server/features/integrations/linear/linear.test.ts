@@ -109,7 +109,7 @@ test("requests wait when Linear limits them, and nothing appears twice when it f
   expect(await sessionsOf(gateway)).toHaveLength(1);
 });
 
-test("webhooks with a wrong signature or an old time are refused, and a wrong key is not stored", async () => {
+test("webhooks with a wrong signature or an old time are rejected, and a wrong key is not stored", async () => {
   const { gateway, linear } = await start();
   const issue = linear.create("ada", "Forged");
   expect((await report(gateway, "Issue", { id: issue.id }, { secret: "other" })).status).toBe(401);

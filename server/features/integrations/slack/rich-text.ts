@@ -76,7 +76,7 @@ function section(elements: readonly Inline[]): RichElement {
   return { type: "rich_text_section", elements };
 }
 
-/** Slack has no blocks within quotations, so code and lists follow as blocks of their own. */
+/** Slack has no blocks within quotations, so code and lists follow as separate blocks. */
 function quoteOf({ tokens }: Tokens.Blockquote): RichElement[] {
   return tokens.flatMap((token): RichElement[] => {
     if (token.type !== "paragraph") return blockOf(token, 0);

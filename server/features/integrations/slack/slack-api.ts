@@ -8,7 +8,7 @@ const PASSING = new Set([
   ...["invalid_auth", "not_authed", "account_inactive", "token_revoked", "token_expired", "missing_scope", "org_login_required"],
 ]);
 
-/** Slack has refused a call for a reason that may pass. */
+/** Slack has rejected a call for a reason that may pass. */
 export class SlackError extends Error {
   override readonly name = "SlackError";
   /** Code of Slack, for example `invalid_auth`. */

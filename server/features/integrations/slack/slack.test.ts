@@ -4,7 +4,7 @@ import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { buttonsOf, MockSlack, shownText } from "./testing/mock-slack.ts";
 import { ADA, answered, connectSlack, sessionsOf, startWithSlack } from "./testing/slack-gateway.ts";
 
-test("a mention starts a session of the member, and the thread goes on with it", async () => {
+test("a mention starts a session of the member, and the thread continues with it", async () => {
   const { gateway, slack } = await startWithSlack();
   const mention = await slack.say("UADA", "C1", "<@UBOT> hello &amp; welcome");
   expect(await answered(slack, mention, "hello & welcome")).toHaveLength(1);
@@ -84,7 +84,7 @@ test("a typed message answers a question, and a turn from the console appears wi
   expect(prompt.text).not.toContain("<!here>");
 });
 
-test("people who are no members are refused, unless a member lends them permissions", async () => {
+test("people who are no members are rejected, unless a member lends them permissions", async () => {
   const { gateway, slack } = await startWithSlack();
   slack.addPerson("UFAKE", "ada@example.com", { is_email_confirmed: false });
   slack.addPerson("UGUEST", "ada@example.com", { team_id: "T2" });

@@ -11,7 +11,7 @@ export interface EmailChannelOptions {
   readonly warn: Warn;
 }
 
-/** Notifies people by mail. */
+/** Notifies people by email. */
 export class EmailChannel implements Channel {
   readonly #options: EmailChannelOptions;
   #sendMail: SendEmail | null = null;
@@ -20,10 +20,10 @@ export class EmailChannel implements Channel {
     this.#options = options;
   }
 
-  /** Returns the address of a member; null if the gateway cannot mail them. */
+  /** Returns the address of a member; null if the gateway cannot email them. */
   async addressOf({ tenantId, userId }: Recipient): Promise<string | null> {
     const { config, members } = this.#options;
-    // The links in a mail need the address of the gateway.
+    // The links in an email need the address of the gateway.
     if (config.mail === null || config.publicUrl === null) return null;
     return (await members.read(tenantId, userId))?.email || null;
   }

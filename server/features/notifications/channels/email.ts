@@ -6,7 +6,7 @@ import { answerPath, pageOf, reasonOf, shortened } from "./message-texts.ts";
 
 const SUBJECT_LENGTH = 150;
 
-/** Styles of the elements: mail programs ignore style sheets. */
+/** Styles of the elements: email programs ignore style sheets. */
 const STYLE = {
   body: "margin:0 auto;max-width:600px;padding:16px;font:16px/1.5 system-ui,sans-serif;color:#211e1a;background:#ffffff",
   reason: "margin:0;color:#625c53",
@@ -18,7 +18,7 @@ const STYLE = {
 } as const;
 
 /**
- * Returns the mail of a notification. Pure.
+ * Returns the email of a notification. Pure.
  *
  * @param url address of the gateway
  */

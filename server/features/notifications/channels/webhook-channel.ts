@@ -15,7 +15,7 @@ export interface WebhookChannelOptions {
   readonly warn: Warn;
 }
 
-/** Notifies people by a request to a URL of their own, such as an incoming webhook of a chat. */
+/** Notifies people by a request to their own URL, such as an incoming webhook of a chat. */
 export class WebhookChannel implements Channel {
   readonly #options: WebhookChannelOptions;
 

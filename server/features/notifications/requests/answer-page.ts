@@ -3,13 +3,13 @@ import { htmlPage, policyOf } from "../../../core/util/html-page.ts";
 import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { offeredChoices } from "./offered-answers.ts";
 
-/** Contents of the page that a link in a mail opens. */
+/** Contents of the page that a link in an email opens. */
 export type AnswerPage =
   | {
       readonly state: "open";
       readonly sessionName: string;
       readonly post: RequestPost;
-      /** Value of the answer that the person has chosen in the mail; null if none. */
+      /** Value of the answer that the person has chosen in the email; null if none. */
       readonly chosen: string | null;
       readonly sessionUrl: string;
     }
@@ -36,7 +36,7 @@ a { color: var(--accent); }
 /** Content security policy: the page loads nothing, and its form is sent to the gateway alone. */
 export const ANSWER_POLICY = policyOf(STYLE, ["form-action 'self'"]);
 
-/** Returns the page as HTML. It has no scripts, and opening it answers nothing, because mail scanners open links, too. Pure. */
+/** Returns the page as HTML. It has no scripts, and opening it answers nothing, because email scanners open links, too. Pure. */
 export function answerPage(page: AnswerPage): string {
   return htmlPage({ title: "Answer an agent", style: STYLE, main: contentOf(page) });
 }
@@ -52,7 +52,7 @@ function contentOf(page: AnswerPage): string {
   const { post, chosen } = page;
   const isPermission = post.choices.some(({ effect }) => effect === "allow");
   const choices = offeredChoices(post);
-  // The answer that was chosen in the mail comes first.
+  // The answer that was chosen in the email comes first.
   const sorted = [...choices.filter(({ value }) => value === chosen), ...choices.filter(({ value }) => value !== chosen)];
   const buttons = sorted.map(({ label, value }) => {
     const isFirst = value === chosen ? ' class="first"' : "";

@@ -39,7 +39,7 @@ interface Client {
   readonly requestId: string;
 }
 
-/** Answers requests of agents for people who have followed a link in a mail, or used a button of a notification. */
+/** Answers requests of agents for people who have followed a link in an email, or used a button of a notification. */
 export class RequestAnswers {
   readonly #options: AnswersOptions;
 

@@ -8,8 +8,8 @@ export interface OfferedChoice {
 }
 
 /**
- * Returns the answers to a request that can be given without seeing all of it: each of those to a question, and the refusals of a permission.
- * Nobody grants a permission without having seen the whole command. Pure.
+ * Returns the answers to a request that can be given without seeing all of it: each of those to a question, and the rejections of a
+ * permission. Nobody grants a permission without having seen the whole command. Pure.
  */
 export function offeredChoices({ choices }: Pick<RequestPost, "choices">): OfferedChoice[] {
   return choices.flatMap((choice, index) => (isOffered(choice) ? [{ label: choice.label, value: String(index) }] : []));

@@ -12,7 +12,7 @@ export interface RemindersOptions {
   readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly delivery: Pick<DeliveryService, "tell">;
-  /** Time for which an agent waits before anybody is told, in ms. */
+  /** Time for which an agent waits before anybody is notified, in ms. */
   readonly patienceMs: number;
 }
 

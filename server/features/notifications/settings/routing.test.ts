@@ -41,7 +41,7 @@ test("in quiet hours everything but the inbox waits, unless an agent waits and t
   expect(routesOf("jobDead", excepted, now)).toEqual([{ channel: "email", at: later }]);
 });
 
-test("people are told of everything but ended turns, unless they choose otherwise", () => {
+test("people are notified of everything but ended turns, unless they choose otherwise", () => {
   const channelsOf = (kind: string, settings = {}) => routesOf(kind, settings, 0).map(({ channel }) => channel);
   expect(channelsOf("request")).toEqual(["inbox", "email", "push", "webhook"]);
   expect(channelsOf("turnEnded")).toEqual([]);

@@ -43,7 +43,7 @@ type Message = Pick<Document, "seq" | "time" | "turnId" | "userId" | "role" | "t
 
 /** The next part of a conversation. */
 interface Reading {
-  /** The last indexed message that was not taken back; 0 if there is none. */
+  /** The last indexed message that was not rewound; 0 if there is none. */
   readonly keptSeq: number;
   readonly messages: readonly Message[];
   readonly hasMore: boolean;

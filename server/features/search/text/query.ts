@@ -70,7 +70,7 @@ function phraseOf(words: readonly Word[]): string {
   const terms = words.flatMap((word) => (word.isUnspaced ? pairsOf(word) : [termOf(word.folded)]));
   const last = words.at(-1);
   if (last?.isUnspaced !== true) return `"${terms.join(" ")}"`;
-  // The text may go on after the last character, which is then the beginning of a pair.
+  // The text may continue after the last character, which is then the beginning of a pair.
   return [...last.folded].length === 1 ? `"${terms.join(" ")}"*` : `"${terms.slice(0, -1).join(" ")}"`;
 }
 

@@ -4,7 +4,7 @@ import { FILE_QUOTA, readSetting } from "../known-settings.ts";
 
 /**
  * Returns a function that reads the quota of a tenant for files, in bytes. While the configuration store is unavailable, the quota that was
- * read last applies, so that uploads go on.
+ * read last applies, so that uploads continue.
  *
  * @param most largest quota that the operator allows; null if there is no such limit
  */

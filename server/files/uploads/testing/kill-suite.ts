@@ -33,7 +33,7 @@ const WAYS: Readonly<Record<"resumable" | "form", Send>> = {
  * @param steps ways to upload, with the number of steps that each has at least
  */
 export function testKills(store: () => Promise<Record<string, string>>, steps: Partial<Record<keyof typeof WAYS, number>>): void {
-  test("an upload that is killed at any step is stored once, whole and counted, when its client goes on", async () => {
+  test("an upload that is killed at any step is stored once, whole and counted, when its client continues", async () => {
     const countdown = join(await temporaryFolder(), "countdown");
     const env = { ...(await store()), NODE_OPTIONS: `--import=${PRELOAD}`, KILL_COUNTDOWN: countdown };
     const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env });
@@ -55,7 +55,7 @@ export function testKills(store: () => Promise<Record<string, string>>, steps: P
           await gateway.kill();
           await gateway.restart();
         }
-        // Whatever is listed is complete, before the client goes on.
+        // Whatever is listed is complete, before the client continues.
         for (const { id, hash } of await user.list()) expect(hashOf((await user.content(id)).bytes)).toBe(hash);
         expect((await user.content(await send(user, key, content))).bytes.toString(), `${way} ${step}`).toBe(content);
         contents.unshift(content);

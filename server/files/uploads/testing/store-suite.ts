@@ -72,7 +72,7 @@ export function testStore(newBucket: () => Promise<BucketConfig | null>): void {
     expect([empty.status, empty.bytes.length]).toEqual([200, 0]);
   });
 
-  test("pictures of a prompt are in the conversation, small ones embedded and large ones linked, also after their files are gone", async () => {
+  test("images of a prompt are in the conversation, small ones embedded and large ones linked, also after their files are gone", async () => {
     const { gateway, ada } = await startFilesGateway({ config: { bucket: await newBucket() } });
     const pictures = [100, 100_000].map((size) => Buffer.concat([Buffer.from("\x89PNG\r\n", "latin1"), randomBytes(size)]));
     const ids = await Promise.all(pictures.map((picture) => ada.upload(picture, "a.png")));

@@ -224,7 +224,7 @@ test("the use of a key is recorded, but seldom", async () => {
   await expect.poll(lastUse).toBe("2026-03-12T09:05:00.000Z");
 });
 
-test("wrong keys are refused, and too many of them from one address are limited", async () => {
+test("wrong keys are rejected, and too many of them from one address are limited", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const { key } = await create(gateway);
   const other = await startTestGateway({ withTokens: true });

@@ -62,7 +62,7 @@ test("other addresses are heard whatever one of them does", async () => {
   expect(await attempt("right", "b")).toBe("right");
 });
 
-test("of 50 guesses at once no more are heard than may fail, and the others are refused", async () => {
+test("of 50 guesses at once no more are heard than may fail, and the others are rejected", async () => {
   const { heard, attempt } = limiter();
   const answers = await Promise.all(Array.from({ length: 50 }, () => attempt("wrong")));
   expect(heard).toHaveLength(MAX_ATTEMPTS);

@@ -4,7 +4,7 @@ import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 
 /** Maximum number of tracked addresses. The least recently active one is dropped first. */
 const REMEMBERED_ADDRESSES = 10_000;
-/** Maximum number of failures in a second that other gateways are told of, so that strangers cannot flood the database. */
+/** Maximum number of failures in a second that other gateways are notified of, so that strangers cannot flood the database. */
 const SHARED_PER_SECOND = 50;
 
 /** News of a failed attempt. */

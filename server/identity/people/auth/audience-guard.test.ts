@@ -19,7 +19,7 @@ async function openGuard(dataDir: string, options: Partial<AudienceGuardOptions>
   return { guard, lines };
 }
 
-/** `in`, or the code that a token is refused with. */
+/** `in`, or the code that a token is rejected with. */
 async function enter(guard: AudienceGuard, ...audiences: string[]): Promise<string> {
   return guard
     .admit(audiences, async () => "in")
@@ -91,7 +91,7 @@ test("an audience that cannot be written is demanded all the same, and written w
 });
 
 test.each(["", "{", "[]", '{"https://login.example.com":"gateway"}', "null"])(
-  "a file that holds %j is named, and written anew",
+  "a file that holds %j is named, and written again",
   async (text) => {
     const dataDir = await temporaryFolder();
     await writeFile(audienceFile(dataDir), text);

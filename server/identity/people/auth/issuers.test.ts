@@ -55,7 +55,7 @@ test("an issuer that is down is reported, and does not disturb the others", asyn
   expect(await verifier.verify(await own.token({ tenant_id: "main" }), ADDRESS)).toMatchObject({ userId: "ada" });
 });
 
-test("people of two issuers meet in a gateway, with members of their own", async () => {
+test("people of two issuers meet in a gateway, with their own members", async () => {
   const { own, company, verifier } = await two();
   const gateway = await startTestGateway({ withTokens: true, verifier });
   const ada = await gateway.connect(await own.token({ tenant_id: "main" }));

@@ -19,7 +19,7 @@ function verifierOf(
   return testVerifier(options.issuer ?? issuer.url, { env: { AUTH_AUDIENCE: audience }, now });
 }
 
-/** The code that a token is refused with, or `ok`. */
+/** The code that a token is rejected with, or `ok`. */
 async function verdict(verifier: Pick<TokenVerifier, "verify">, token: string, address = "192.0.2.1"): Promise<string> {
   try {
     await verifier.verify(token, address);
@@ -66,7 +66,7 @@ test.each([
   expect(await verdict(verifier, await issuer.token({}, { issuer: `${issuer.url}/other` }))).toBe("AUTH_FAILED");
 });
 
-test("a token that anyone else signed, or that was changed, is refused", async () => {
+test("a token that anyone else signed, or that was changed, is rejected", async () => {
   const issuer = await TestIssuer.start("RS256", "ES256");
   const verifier = await verifierOf(issuer);
   const published = await issuer.token();
@@ -133,7 +133,7 @@ test.each(["", "x", "a.b", "a.b.c", "a.b.c.d", "....", `${encode({ alg: "ES256" 
   },
 );
 
-test("a token that no secret was needed for is refused: alg none, and HS256 with the public key", async () => {
+test("a token that no secret was needed for is rejected: alg none, and HS256 with the public key", async () => {
   const issuer = await TestIssuer.start();
   const key = await issuer.addKey("RS256");
   const verifier = await verifierOf(issuer);
@@ -167,7 +167,7 @@ test.each([
   expect(await verdict(verifier, token)).toBe("ok");
 });
 
-test("a key that the issuer has changed to is found once the old answer is old enough, and the key it left is refused", async () => {
+test("a key that the issuer has changed to is found once the old answer is old enough, and the key it left is rejected", async () => {
   vi.useFakeTimers({ toFake: ["Date", "performance"] });
   const issuer = await TestIssuer.start();
   const verifier = await verifierOf(issuer);
@@ -205,7 +205,7 @@ test("a token that was verified ends at the same moment as one that was not", as
   for (const one of [verifier, await verifierOf(issuer, { now: () => clock.now })]) expect(await verdict(one, token)).toBe("AUTH_FAILED");
 });
 
-test("a token that was verified before is let in although its address is refused", async () => {
+test("a token that was verified before is let in although its address is rejected", async () => {
   const issuer = await TestIssuer.start();
   const verifier = await verifierOf(issuer);
   const [known, unknown] = [await issuer.token(), await issuer.token({ sub: "bob" })];

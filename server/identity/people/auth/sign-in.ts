@@ -19,7 +19,7 @@ export interface SignIn {
   readonly issuers?: readonly SignInIssuer[];
   /** Whether people have their accounts at the gateway itself. */
   readonly hasAccounts?: true;
-  /** Whether the gateway can send links by mail. */
+  /** Whether the gateway can send links by email. */
   readonly canSendEmail?: boolean;
   /** Whether people may create an account without an invitation. */
   readonly isOpen?: boolean;

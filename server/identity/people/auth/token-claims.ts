@@ -47,7 +47,7 @@ export function readClaims(payload: JWTPayload, names: ClaimNames, tenant: strin
 
 /**
  * Reads the session (`sid`) and the kind and time of the sign-in (`amr`, `auth_time`) of a verified token, whether the user has a
- * second factor (`has_mfa`), and whether they have signed in at a company's provider (`at_company`). Pure.
+ * second factor (`has_mfa`), and whether they have signed in with single sign-on (`at_company`). Pure.
  */
 export function readSignIn({ sid, auth_time: time, amr, has_mfa: hasSecondFactor, at_company: isAtCompany }: JWTPayload): Partial<SignIn> {
   return {

@@ -20,7 +20,7 @@ async function invite(gateway: TestGateway, email: string): Promise<[status: num
   return [response.status, (await response.json()) as InvitationWithToken];
 }
 
-test("the invited person gets the link by mail, and nobody else does", async () => {
+test("the invited person gets the link by email, and nobody else does", async () => {
   const server = await startMailServer();
   server.accept();
   const mail = { smtpUrl: server.url, from: "gateway@example.com" };
@@ -40,7 +40,7 @@ test("the invited person gets the link by mail, and nobody else does", async () 
 test.each([
   ["https://gateway.example", "ECONNECTION"],
   [null, "Set PUBLIC_URL"],
-])("if it cannot be mailed, the invitation is made, and its maker learns that no mail was sent (%s)", async (publicUrl, reason) => {
+])("if it cannot be emailed, the invitation is made, and its maker learns that no email was sent (%s)", async (publicUrl, reason) => {
   const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
   onTestFinished(() => void broken.close());
   await once(broken, "listening");
@@ -54,7 +54,7 @@ test.each([
   expect(lines.join("")).toContain(reason);
 });
 
-test("the mail says who invites, to what and until when, in plain words", () => {
+test("the email says who invites, to what and until when, in plain words", () => {
   const { subject, text } = emailOf(INVITATION);
   expect(subject).toBe("ada@example.com invites you to Diminuendo");
   for (const part of ['"acme"', '"member"', "2 January 2030 at 03:04 UTC", `\n${INVITATION.link}\n`, "ignore this message"]) {

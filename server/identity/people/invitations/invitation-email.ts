@@ -14,14 +14,14 @@ export interface EmailedInvitation {
   readonly link: string;
 }
 
-/** Mails an invitation. Rejects if the mail server does not take it. */
+/** Emails an invitation. Rejects if the mail server does not take it. */
 export type SendInvitation = (invitation: EmailedInvitation) => Promise<void>;
 
 /** Time for which the member who invites waits for the mail server, in ms. */
 const PATIENCE_MS = 15_000;
 const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
 
-/** Returns the function that mails invitations; null without a mail server. */
+/** Returns the function that emails invitations; null without a mail server. */
 export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): SendInvitation | null {
   if (mail === null) return null;
   return async (invitation) => {
@@ -38,7 +38,7 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
   };
 }
 
-/** Returns the mail for an invited person. Pure. */
+/** Returns the email for an invited person. Pure. */
 export function emailOf({ email, inviter, tenantId, role, expiresAt, link }: EmailedInvitation): Email {
   const name = inOneLine(inviter);
   return {

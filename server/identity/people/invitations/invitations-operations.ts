@@ -51,7 +51,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     return { status: 201, body: { ...toView(row), token, link, mailed: await this.#deliver(row, link, call) } } as const;
   }
 
-  /** Mails an invitation that is for an address. Returns whether the mail server has taken it. */
+  /** Emails an invitation that is for an address. Returns whether the mail server has taken it. */
   async #deliver({ email, role, expires_at: expiresAt }: InvitationRow, link: string, call: Call): Promise<boolean> {
     if (email === null || this.#mail === null) return false;
     const { tenantId, userId, email: ownEmail } = call.membership;

@@ -95,7 +95,7 @@ test("an invitation never gives more than its maker has, when it is made and whe
   expect((await accept(gateway, second, "acme~mia")).status).toBe(404);
 });
 
-test("an invitation can give a role of the tenant's own", async () => {
+test("an invitation can give a custom role", async () => {
   const gateway = await closedGateway();
   await call(gateway, "acme~ada", "PUT", "/api/v1/roles/support", { permissions: ["session:read"] });
   const invitation = await invite(gateway, { role: "support" });

@@ -13,7 +13,7 @@ export interface MemberRow {
   user_id: string;
   email: string | null;
   role: string;
-  /** Permissions of a role of the tenant's own, as JSON; null for a predefined role. */
+  /** Permissions of a custom role, as JSON; null for a predefined role. */
   role_permissions: string | null;
   created_at: number;
   updated_at: number;

@@ -21,7 +21,7 @@ export interface MembersServiceOptions {
   roleChanges: RoleChanges;
   /** Runs changes of the members and roles of a tenant one after the other. */
   changes: Queue;
-  /** Finds a role of a tenant's own. */
+  /** Finds a custom role. */
   roles: { read: (tenantId: string, name: string) => Promise<{ readonly permissions: readonly Permission[] } | null> };
   /** Returns the statements that end what acts for a member who is removed: API keys and automations. */
   endingsOf: (tenantId: string, userId: string, origin: Origin) => Promise<Statement[]>;

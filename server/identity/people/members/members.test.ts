@@ -37,7 +37,7 @@ test("of many first users at once exactly one becomes owner", async () => {
   expect(owners).toHaveLength(1);
 });
 
-test("a tenant that takes nobody by itself refuses whoever is no member", async () => {
+test("a tenant that takes nobody by itself rejects whoever is no member", async () => {
   const gateway = await startTestGateway({ withTokens: true, config: { autoJoinRole: null } });
   const ada = await gateway.connect("acme~ada");
   const stranger = await gateway.open();
@@ -140,7 +140,7 @@ test.each([
   ["set_role", { userId: "x" }, "/role"],
   ["set_role", { role: "viewer" }, "/userId"],
   ["remove", {}, "/userId"],
-])("%s with %o is refused and names what is missing", async (action, fields, path) => {
+])("%s with %o is rejected and names what is missing", async (action, fields, path) => {
   const gateway = await startTestGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   const reply = await owner.request({ type: "manage_members", action, ...fields }, "error");

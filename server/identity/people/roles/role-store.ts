@@ -14,7 +14,7 @@ interface Row {
   version: number;
 }
 
-/** A role of the tenant's own. */
+/** A custom role. */
 export interface StoredRole {
   readonly name: string;
   readonly description: string;
@@ -22,7 +22,7 @@ export interface StoredRole {
   readonly version: number;
 }
 
-/** Reads and writes the roles of a tenant's own. */
+/** Reads and writes the custom roles. */
 export class RoleStore {
   readonly #storage: Storage;
 

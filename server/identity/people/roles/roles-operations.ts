@@ -74,7 +74,7 @@ export class RolesOperations implements rest.RolesOperations<Call> {
     });
   }
 
-  /** Runs a change of a role of the tenant's own after all earlier changes of roles and members. */
+  /** Runs a change of a custom role after all earlier changes of roles and members. */
   #changing<Result>(name: string, { membership }: Call, change: (existing: StoredRole | null) => Promise<Result>): Promise<Result> {
     const { store, changes } = this.#options;
     if (isPredefined(name)) throw new GatewayError("CONFLICT", `The role "${name}" is predefined and cannot be changed.`);

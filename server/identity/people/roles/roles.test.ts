@@ -67,7 +67,7 @@ test("nobody grants what they lack, by a role or its assignment", async () => {
   expect(await give(admin, "bob", "nothing")).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/customRole" }] });
 });
 
-test("neither an API key nor a role of the tenant's own makes somebody an admin or owner", async () => {
+test("neither an API key nor a custom role makes somebody an admin or owner", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await call(gateway, "acme~ada", "PUT", "/recruiter", { permissions: ["member:read", "member:write", "member:delete"] });
@@ -151,7 +151,7 @@ test("after an old sign-in, roles and API keys can be read but not changed", asy
   expect(await created.json()).toMatchObject({ code: "STEP_UP_REQUIRED" });
 });
 
-test("a tenant has at most as many roles of its own as the limit says", async () => {
+test("a tenant has at most as many custom roles as the limit says", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const write = (name: string, token = "acme~ada") => call(gateway, token, "PUT", `/${name}`, { permissions: [] });
   for (let count = 1; count <= LIMITS.ownRoles; count++) expect((await write(`role-${count}`)).status).toBe(201);

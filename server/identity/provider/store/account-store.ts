@@ -30,7 +30,7 @@ export interface Accounts {
   close(): Promise<void>;
 }
 
-/** The database of the identity process: a file of its own, or the database of a cluster, which the processes of all gateways share. */
+/** The database of the identity process: its own file, or the database of a cluster, which the processes of all gateways share. */
 export interface AccountStore extends Accounts {
   readonly isShared: boolean;
   /** Connection for the library. */

@@ -16,7 +16,7 @@ const changeTrigger = (kind: AccountChange, event: string, user: string, conditi
   CREATE OR REPLACE TRIGGER ${kind} AFTER ${event} FOR EACH ROW WHEN (${condition}) EXECUTE FUNCTION ${kind}();
 `;
 
-/** The tables and triggers of `sqlite-tables.ts`. `ended_session.is_announced` is true once all gateways have been told. */
+/** The tables and triggers of `sqlite-tables.ts`. `ended_session.is_announced` is true once all gateways have been notified. */
 export const DEFINITIONS = `
   CREATE TABLE IF NOT EXISTS used_code (user_id text NOT NULL, code text NOT NULL, used_at bigint NOT NULL, PRIMARY KEY (user_id, code));
   CREATE TABLE IF NOT EXISTS failure (rowid bigserial PRIMARY KEY, email text NOT NULL, failed_at bigint NOT NULL);

@@ -203,7 +203,7 @@ const block: fc.Arbitrary<ContentBlock> = fc.oneof(
   fc.record({ data, uri: words, mimeType: words }).map(image),
 );
 
-test("whatever a prompt is made of, it is refused by the code for that, or is a turn that the gateway takes", () => {
+test("whatever a prompt is made of, it is rejected by the code for that, or is a turn that the gateway takes", () => {
   fc.assert(
     fc.property(fc.array(block, { maxLength: 30 }), fc.constantFrom(CWD, "C:\\p", "/"), (blocks, cwd) => {
       let prompt: ReturnType<typeof promptOf>;

@@ -324,7 +324,7 @@ describe("whose connection it is", () => {
     expect(await problem(await bob.end())).toMatchObject(wrong);
   });
 
-  test("a page of an origin that is not allowed is refused, by every method", async () => {
+  test("a page of an origin that is not allowed is rejected, by every method", async () => {
     const gateway = await startTestGateway({ withTokens: true, config: { allowedOrigins: ["https://fine.example"] } });
     const client = new HttpClient(gateway, "acme~ada");
     for (const method of ["POST", "GET", "DELETE"]) {
@@ -351,7 +351,7 @@ describe("the end of a connection", () => {
     expect(await problem(await client.send({ id: 1, method: "session/list" }))).toMatchObject({ status: 404 });
   });
 
-  test("a turn goes on without the connection that ran it", async () => {
+  test("a turn continues without the connection that ran it", async () => {
     const agents = new ScriptedAgents();
     const gateway = await startTestGateway({ catalogue: agents.catalogue });
     const client = await HttpClient.open(gateway);
@@ -369,7 +369,7 @@ describe("the end of a connection", () => {
     expect(await answerTo(main, 1)).toHaveProperty("result");
   });
 
-  test("a client that reads nothing is left behind once too much waits for it, and its turn goes on", async () => {
+  test("a client that reads nothing is left behind once too much waits for it, and its turn continues", async () => {
     const agents = new ScriptedAgents();
     const gateway = await startTestGateway({ catalogue: agents.catalogue });
     const client = await HttpClient.open(gateway);

@@ -161,7 +161,7 @@ describe("a client that reads slowly", () => {
     expect(channel.isOpen).toBe(false);
   });
 
-  test("whoever waits for the client goes on when it has taken most of what waited", async () => {
+  test("whoever waits for the client continues when it has taken most of what waited", async () => {
     const { channel } = open();
     const { next } = read(channel);
     await next();
@@ -217,7 +217,7 @@ describe("an idle connection", () => {
     expect(channel.isOpen).toBe(false);
   });
 
-  test("a request that is handled, and a stream that is read, keep it; when both are over its time begins anew", async () => {
+  test("a request that is handled, and a stream that is read, keep it; when both are over its time starts over", async () => {
     const pass = timePasses();
     const { channel } = open();
     const handled = channel.requestStarted();
@@ -262,7 +262,7 @@ describe("the end", () => {
     await closed;
   });
 
-  test("it ends once, and lets go whoever waits for it", async () => {
+  test("it ends once, and releases whoever waits for it", async () => {
     let ends = 0;
     const channel = new HttpChannel({ address: "", onClosed: () => ends++ });
     channel.pause();

@@ -108,7 +108,7 @@ test("a command runs in the official client's terminal, is shown by the client's
   expect(editor.said(sessionId)).toContain("from the editor");
 });
 
-test("a turn whose official client ends its connection while it is asked for a file goes on without it", async () => {
+test("a turn whose official client ends its connection while it is asked for a file continues without it", async () => {
   const host = new HostingEditor();
   const asked = Promise.withResolvers<void>();
   const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry() }) });

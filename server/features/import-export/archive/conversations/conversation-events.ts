@@ -42,7 +42,7 @@ export function conversationEvents(
 function turnsOf(messages: readonly Message[]): { prompt: Message[]; answer: Message[] }[] {
   const turns: { prompt: Message[]; answer: Message[] }[] = [];
   for (const message of messages) {
-    // An empty prompt still begins a turn: it was a picture or a file.
+    // An empty prompt still begins a turn: it was an image or a file.
     if (message.side === "agent" && message.text.trim() === "") continue;
     let turn = turns.at(-1);
     if (turn === undefined || (message.side === "user" && turn.answer.length > 0)) {

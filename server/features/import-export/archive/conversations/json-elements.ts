@@ -9,7 +9,7 @@ const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 
 
 /**
  * Splits a JSON array, or values that follow each other, without holding more than one element. Does not parse the elements, so that a
- * broken one costs only itself as long as its brackets and quotes match, or it has a line of its own.
+ * broken one costs only itself as long as its brackets and quotes match, or it has its own line.
  */
 export class ElementSplitter {
   readonly #maxBytes: number;
