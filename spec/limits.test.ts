@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { parsed } from "./test/example-files.ts";
-import { type Place, placed, placesIn } from "./test/places.ts";
+import { type FieldLocation, placed, placesIn } from "./test/places.ts";
 import { everywhere, type Spec } from "./test/specs.ts";
 
 const MIB = 1024 * 1024;
 
 type Limit = "minLength" | "maxLength" | "minimum" | "maximum" | "minItems" | "maxItems";
 
-interface Field extends Place {
+interface Field extends FieldLocation {
   spec: Spec;
 }
 
@@ -40,9 +40,9 @@ function accepts(field: Field, value: unknown): boolean {
 }
 
 const LONGEST = limitedBy("maxLength");
-const LONGEST_OF_ANY_TEXT = LONGEST.filter(([, , { schema }]) => schema.pattern === undefined);
+const MAX_LENGTH_OF_ANY_TEXT = LONGEST.filter(([, , { schema }]) => schema.pattern === undefined);
 /** Fields that accept any letters. */
-const LONGEST_OF_LETTERS = LONGEST.filter(([, , field]) => accepts(field, "a"));
+const MAX_LENGTH_OF_LETTERS = LONGEST.filter(([, , field]) => accepts(field, "a"));
 
 test("a text or list that a client sends has a limit, or a form that leaves no choice", () => {
   const unbounded = FIELDS.filter(({ type, schema }) => {
@@ -52,25 +52,25 @@ test("a text or list that a client sends has a limit, or a form that leaves no c
   expect(unbounded.map(nameOf)).toEqual([]);
 });
 
-test.each(LONGEST_OF_LETTERS)("%s takes %i characters, and not one more", (_, limit, place) => {
+test.each(MAX_LENGTH_OF_LETTERS)("%s takes %i characters, and not one more", (_, limit, place) => {
   expect(accepts(place, "a".repeat(limit - 1))).toBe(true);
   expect(accepts(place, "a".repeat(limit))).toBe(true);
   expect(accepts(place, "a".repeat(limit + 1))).toBe(false);
 });
 
-test.each(LONGEST_OF_ANY_TEXT)("%s takes %i emoji: one is one code point, though two UTF-16 units", (_, limit, place) => {
+test.each(MAX_LENGTH_OF_ANY_TEXT)("%s takes %i emoji: one is one code point, though two UTF-16 units", (_, limit, place) => {
   expect(accepts(place, "😀".repeat(limit - 1))).toBe(true);
   expect(accepts(place, "😀".repeat(limit))).toBe(true);
   expect(accepts(place, "😀".repeat(limit + 1))).toBe(false);
 });
 
-test.each(LONGEST_OF_ANY_TEXT)("%s counts a combining mark by itself, up to %i code points", (_, limit, place) => {
+test.each(MAX_LENGTH_OF_ANY_TEXT)("%s counts a combining mark by itself, up to %i code points", (_, limit, place) => {
   const letters = "e\u0301".repeat(Math.floor(limit / 2)) + "e".repeat(limit % 2);
   expect(accepts(place, letters)).toBe(true);
   expect(accepts(place, `${letters}\u0301`)).toBe(false);
 });
 
-test.each(LONGEST_OF_ANY_TEXT)("%s counts half of a surrogate pair as one, up to %i code points", (_, limit, place) => {
+test.each(MAX_LENGTH_OF_ANY_TEXT)("%s counts half of a surrogate pair as one, up to %i code points", (_, limit, place) => {
   expect(accepts(place, "\ud83d".repeat(limit))).toBe(true);
   expect(accepts(place, "\ud83d".repeat(limit + 1))).toBe(false);
   expect(accepts(place, "\ude00".repeat(limit))).toBe(true);

@@ -1,10 +1,10 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 
 /** A text style. */
-export type Look = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
+export type TextStyle = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
 
 /** Applies a style to a text, or returns it unchanged. */
-export type Style = (look: Look, text: string) => string;
+export type Style = (look: TextStyle, text: string) => string;
 
 /** Style function for terminals with colours. */
 export const coloured: Style = (look, text) => (text === "" ? "" : styleText(look, text, { validateStream: false }));

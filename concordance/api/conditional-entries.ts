@@ -14,7 +14,7 @@ export interface FoundEntry {
   readonly isKnown: boolean;
 }
 
-type Place = Pick<KvGetInput, "namespace" | "key" | "forward">;
+type EntryAddress = Pick<KvGetInput, "namespace" | "key" | "forward">;
 
 /**
  * Entries over REST, with the preconditions of RFC 9110. Each write is sent with the one version that it may replace, as `cas`, so that
@@ -63,14 +63,18 @@ export class ConditionalEntries {
   }
 
   /** Writes if the current version meets the conditions. @param write writes if the entry has the given version */
-  #write<Result>(place: Place, conditions: Conditions, write: (condition: { readonly cas?: Version }) => Promise<Result>): Promise<Result> {
+  #write<Result>(
+    place: EntryAddress,
+    conditions: Conditions,
+    write: (condition: { readonly cas?: Version }) => Promise<Result>,
+  ): Promise<Result> {
     const { cas } = conditions;
     if (hasPreconditions(conditions)) return this.#writeIfMet(place, conditions, write);
     return write(cas === undefined ? {} : { cas });
   }
 
   async #writeIfMet<Result>(
-    place: Place,
+    place: EntryAddress,
     conditions: Conditions,
     write: (condition: { readonly cas?: Version }) => Promise<Result>,
   ): Promise<Result> {
@@ -92,7 +96,7 @@ export class ConditionalEntries {
   }
 
   /** Returns the version of an entry that includes all acknowledged writes; 0 if the entry does not exist. */
-  async #currentVersion(place: Place): Promise<Version> {
+  async #currentVersion(place: EntryAddress): Promise<Version> {
     try {
       return (await this.#entries.get({ ...place, consistency: "linearizable" })).version;
     } catch (error) {

@@ -1,6 +1,6 @@
 import type { BatchResult, Change, Entry, EntryPage, ErrorCode, Operation } from "../../generated/concordance/types.ts";
 import type { Answer, Event, FoundEntry } from "./outcome.ts";
-import { type Guess, nameOf, type Place, type Step, type Write } from "./sequence.ts";
+import { type EntryAddress, type Guess, nameOf, type Step, type Write } from "./sequence.ts";
 import { END, type StoreDriver, type Watch } from "./store-driver.ts";
 
 /** An interface of Concordance. */
@@ -104,7 +104,7 @@ export class ConcordanceDriver implements StoreDriver {
   }
 
   /** Converts a guess to a version. Versions continue after a deletion. */
-  #guessed(place: Place, guess: Guess): number {
+  #guessed(place: EntryAddress, guess: Guess): number {
     const { last = 0, isThere = false } = this.#versions.get(nameOf(place)) ?? {};
     switch (guess) {
       case "current":
@@ -145,11 +145,11 @@ export class ConcordanceDriver implements StoreDriver {
     return { op: op === "set" ? "put" : "delete", ...this.#place(change), value, revision: revision - this.#base };
   }
 
-  #place({ namespace, key }: Place): Place {
+  #place({ namespace, key }: EntryAddress): EntryAddress {
     return { namespace: namespace.slice(this.#root.length), key };
   }
 
-  #at({ namespace, key }: Place): Place {
+  #at({ namespace, key }: EntryAddress): EntryAddress {
     return { namespace: this.#root + namespace, key };
   }
 }

@@ -1,6 +1,6 @@
 import type { Etcd, EtcdEntry, EtcdEvent } from "./etcd.ts";
 import type { Answer, Event, FoundEntry } from "./outcome.ts";
-import { type Guess, nameOf, type Place, type Step, type Write } from "./sequence.ts";
+import { type EntryAddress, type Guess, nameOf, type Step, type Write } from "./sequence.ts";
 import { END, type StoreDriver, type Watch } from "./store-driver.ts";
 
 interface Header {
@@ -72,7 +72,7 @@ export class EtcdDriver implements StoreDriver {
     };
   }
 
-  async #transact(checks: readonly { readonly place: Place; readonly guess: Guess }[], writes: readonly Write[]): Promise<Answer> {
+  async #transact(checks: readonly { readonly place: EntryAddress; readonly guess: Guess }[], writes: readonly Write[]): Promise<Answer> {
     const guarded = [...checks, ...writes].flatMap(({ place, guess }) => (guess === null ? [] : [{ place, guess }]));
     const compare = guarded.map(({ place, guess }) => ({
       key: this.#key(place),
@@ -92,7 +92,7 @@ export class EtcdDriver implements StoreDriver {
     return { kind: "written", deleted, revision: this.revision };
   }
 
-  #guessed(place: Place, guess: Guess): number {
+  #guessed(place: EntryAddress, guess: Guess): number {
     const version = this.#versions.get(nameOf(place)) ?? 0;
     switch (guess) {
       case "current":
@@ -129,16 +129,16 @@ export class EtcdDriver implements StoreDriver {
     return { op: type === "DELETE" ? "delete" : "put", ...this.#place(kv.key), value, revision: Number(kv.mod_revision) - this.#base };
   }
 
-  #place(encoded: string): Place {
+  #place(encoded: string): EntryAddress {
     const [namespace = "", key = ""] = text(encoded).slice(this.#root.length).split("\0");
     return { namespace, key };
   }
 
-  #name({ namespace, key }: Place): string {
+  #name({ namespace, key }: EntryAddress): string {
     return `${this.#root}${namespace}\0${key}`;
   }
 
-  #key(place: Place): string {
+  #key(place: EntryAddress): string {
     return base64(this.#name(place));
   }
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 
 /** Namespace and key of an entry. The namespace is relative to that of the sequence. */
-export interface Place {
+export interface EntryAddress {
   readonly namespace: string;
   readonly key: string;
 }
@@ -9,7 +9,7 @@ export interface Place {
 /** Version expected by a conditional write. "current" always matches, "absent" only if the entry does not exist. */
 export type Guess = "current" | "absent" | "older" | "newer";
 
-export type Write = { readonly place: Place; readonly guess: Guess | null } & (
+export type Write = { readonly place: EntryAddress; readonly guess: Guess | null } & (
   | { readonly op: "put"; readonly value: unknown }
   | { readonly op: "delete" }
 );
@@ -17,11 +17,11 @@ export type Write = { readonly place: Place; readonly guess: Guess | null } & (
 /** An operation that runs on both stores. */
 export type Step =
   | { readonly kind: "write"; readonly write: Write }
-  | { readonly kind: "get"; readonly place: Place }
+  | { readonly kind: "get"; readonly place: EntryAddress }
   /** An atomic batch. Contains no key twice, because etcd rejects that. */
   | {
       readonly kind: "batch";
-      readonly checks: readonly { readonly place: Place; readonly guess: Guess }[];
+      readonly checks: readonly { readonly place: EntryAddress; readonly guess: Guess }[];
       readonly writes: readonly Write[];
     }
   /** Lists all entries of a namespace with a prefix, page by page. */
@@ -74,6 +74,6 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 /** A sequence of steps. */
 export const sequence = fc.array(step, { minLength: FEWEST_STEPS, maxLength: MAX_STEPS });
 
-export function nameOf({ namespace, key }: Place): string {
+export function nameOf({ namespace, key }: EntryAddress): string {
   return `${namespace}\0${key}`;
 }

@@ -13,7 +13,7 @@ const MAX_FACTOR = 8;
 const CALM_MS = 30_000;
 
 /** Factor of the election timeouts, and the time of the last change. */
-export interface Patience {
+export interface ElectionBackoff {
   readonly factor: number;
   readonly since: number;
 }

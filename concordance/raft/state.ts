@@ -6,7 +6,7 @@ import type { Proposal, RequestId } from "./input.ts";
 import { MembershipHistory } from "./membership.ts";
 import { DEFAULT_OPTIONS, type RaftOptions } from "./options.ts";
 import type { Output, ProposalOutcome, Role } from "./output.ts";
-import type { Patience } from "./patience.ts";
+import type { ElectionBackoff } from "./patience.ts";
 import type { Progress } from "./progress.ts";
 import { RaftLog } from "./raft-log.ts";
 import { Writes } from "./writes.ts";
@@ -63,7 +63,7 @@ export interface RaftState {
   heartbeatDue: number;
   /** Time of the leader's last message. */
   leaderHeardAt: number;
-  patience: Patience;
+  patience: ElectionBackoff;
   /** The last leader that this node has given up, until it hears from it. */
   suspected: { readonly leader: NodeId; readonly term: number; readonly since: number } | null;
   armedTimer: number | null;

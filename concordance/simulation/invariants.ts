@@ -24,7 +24,7 @@ interface Committed {
   readonly inTerm: number;
 }
 
-export interface Before {
+export interface PreviousState {
   readonly role: Role;
   readonly term: number;
   readonly commit: number;
@@ -52,7 +52,7 @@ export class Invariants {
     return Math.max(0, this.#committed.length - 1);
   }
 
-  afterStep(raft: RaftState, before: Before, outputs: readonly Output[]): void {
+  afterStep(raft: RaftState, before: PreviousState, outputs: readonly Output[]): void {
     if (raft.role === "leader") this.#checkLeader(raft, before);
     if (raft.role === "leader" && before.role === "leader") this.#checkNewMembers(raft, before);
     if (raft.commit > before.commit) this.#checkCommit(raft, before);
@@ -91,7 +91,7 @@ export class Invariants {
    * A leader appends proposals until its log is full. A follower may have as much again: what it has applied and not yet saved in a
    * snapshot.
    */
-  #checkSize({ id, log, options, role }: RaftState, before: Before, outputs: readonly Output[]): void {
+  #checkSize({ id, log, options, role }: RaftState, before: PreviousState, outputs: readonly Output[]): void {
     const full = options.maxLogBytes + this.#largest + OTHER_ENTRIES_BYTES;
     const isAppended = outputs.some((output) => output.kind === "persist" && output.entries.some(({ kind }) => kind === "command"));
     const limit = isAppended && role === "leader" && before.role === "leader" ? full : 2 * full;
@@ -99,7 +99,7 @@ export class Invariants {
       throw new Violation("the log stays within its limit", `that of ${id} has ${log.bytes} bytes instead of ${limit}`);
   }
 
-  #checkWrites(raft: RaftState, before: Before, outputs: readonly Output[]): void {
+  #checkWrites(raft: RaftState, before: PreviousState, outputs: readonly Output[]): void {
     for (const output of outputs) {
       if (output.kind !== "persist") continue;
       const led = before.role === "leader" && raft.role === "leader" && before.term === raft.term;
@@ -149,7 +149,7 @@ export class Invariants {
     );
   }
 
-  #checkLeader(raft: RaftState, before: Before): void {
+  #checkLeader(raft: RaftState, before: PreviousState): void {
     const known = this.#leaders.get(raft.term);
     if (known !== undefined && known !== raft.id) throw new Violation("election safety", `${known} and ${raft.id} lead term ${raft.term}`);
     this.#leaders.set(raft.term, raft.id);
@@ -165,7 +165,7 @@ export class Invariants {
   }
 
   /** Members may swap their addresses, but a new one has its own address. */
-  #checkNewMembers({ id: leader, memberships: { current } }: RaftState, { membership }: Before): void {
+  #checkNewMembers({ id: leader, memberships: { current } }: RaftState, { membership }: PreviousState): void {
     if (current === membership) return;
     for (const { id, address } of current) {
       const isNew = membership.every((member) => member.id !== id);
@@ -175,7 +175,7 @@ export class Invariants {
     }
   }
 
-  #checkCommit(raft: RaftState, before: Before): void {
+  #checkCommit(raft: RaftState, before: PreviousState): void {
     for (let index = Math.max(before.commit, raft.log.baseIndex) + 1; index <= raft.commit; index += 1) {
       const entry = raft.log.entry(index);
       if (entry === undefined) throw new Violation("committed entries stay", `${raft.id} committed ${index}, which it does not have`);
@@ -194,7 +194,7 @@ export class Invariants {
   }
 
   /** The first node to commit an entry must lead, and a majority of its voters must have the entry on disk. */
-  #commit(raft: RaftState, before: Before, entry: Entry): void {
+  #commit(raft: RaftState, before: PreviousState, entry: Entry): void {
     if (before.role !== "leader" && raft.role !== "leader")
       throw new Violation("leaders commit", `${raft.id} is not the leader but the first to commit ${entry.index}`);
     // The next membership change may begin in the same step.

@@ -10,7 +10,7 @@ const MAX_WRITES = 30;
 const FIXED_DISTANCE = 1_000_000;
 
 /** A store, and a backup of it. */
-interface Life {
+interface StoreWithBackup {
   readonly store: Store;
   readonly backup: string;
 }
@@ -23,7 +23,7 @@ interface Life {
  */
 export function checkRestores({ hosts, around: { random, storeFlaw } }: Cluster): void {
   const backups = hosts.flatMap(({ store, disk }) => [store.save(), disk.snapshot.data, ...disk.older.map(({ data }) => data)]);
-  const lives: Life[] = [];
+  const lives: StoreWithBackup[] = [];
   let now = 1_700_000_000_000;
   for (let count = 0; count < RESTORES; count += 1) {
     // Sometimes on a machine whose clock is behind.

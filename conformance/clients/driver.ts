@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { ConditionWaiter } from "./condition-waiter.ts";
-import type { Heard, Json, Outcome, Ready, Report, StateReport } from "./protocol.ts";
+import type { DeliveredItem, Json, Outcome, Ready, Report, StateReport } from "./protocol.ts";
 
 /** The program that drives an SDK during one scenario. */
 export class Driver {
@@ -113,13 +113,13 @@ export class Driver {
     const report = parse(line);
     if (report === null) this.#ended(`invalid output, expected a line of JSON: ${line.slice(0, 200)}`);
     else if ("ready" in report) this.#ready = report.ready as Ready["ready"];
-    else if ("heard" in report) this.#hear(report as Heard);
+    else if ("heard" in report) this.#receive(report as DeliveredItem);
     else if ("id" in report) this.#outcomes.set(report.id as number, report as Outcome);
     else this.#states.push(report as StateReport);
     this.#waiting.look();
   }
 
-  #hear({ heard, via, item }: Heard): void {
+  #receive({ heard, via, item }: DeliveredItem): void {
     this.#stream(heard, via).push(item);
   }
 

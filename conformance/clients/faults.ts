@@ -1,4 +1,4 @@
-import type { Command, Heard, Json, Outcome, Report, StateReport } from "./protocol.ts";
+import type { Command, DeliveredItem, Json, Outcome, Report, StateReport } from "./protocol.ts";
 
 /** Changes what passes between a runner and a driver. */
 export interface Interceptor {
@@ -245,7 +245,7 @@ function succeed(report: Report): Report {
   return { id: (report as unknown as Command).id, result: {} };
 }
 
-function isHeard(report: Report): report is Heard {
+function isHeard(report: Report): report is DeliveredItem {
   return "heard" in report;
 }
 
@@ -257,7 +257,7 @@ function isOutcome(report: Report): report is { id: number } & Outcome {
   return "id" in report;
 }
 
-function isDelta(report: Report, seq: number): report is Heard {
+function isDelta(report: Report, seq: number): report is DeliveredItem {
   return isHeard(report) && report.item["type"] === "text_delta" && report.item["seq"] === seq;
 }
 

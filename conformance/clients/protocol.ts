@@ -16,7 +16,7 @@ export interface Command extends Json {
 export type Outcome = { readonly result: unknown } | { readonly error: DriverError };
 
 /** An item that the SDK delivered to its user. */
-export interface Heard {
+export interface DeliveredItem {
   readonly heard: string;
   readonly via: string;
   readonly item: Json;
@@ -33,4 +33,4 @@ export interface Ready {
 }
 
 /** A line written by a driver. */
-export type Report = Ready | Heard | StateReport | ({ readonly id: number } & Outcome);
+export type Report = Ready | DeliveredItem | StateReport | ({ readonly id: number } & Outcome);

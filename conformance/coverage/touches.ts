@@ -10,7 +10,7 @@ const FIRST_ERROR = 400;
 const RECEIVING = ["receive", "until", "repeat", "unordered"];
 
 /** Protocol and socket of a connection in a trace. */
-interface Speaking {
+interface ConnectionKind {
   protocol: ProtocolModel;
   socket: string;
 }
@@ -23,15 +23,15 @@ export type Surface = "/ws" | "turn_error" | "HTTP" | "JSON-RPC";
  * pattern names them.
  */
 export function touchesOf(document: ProtocolDocument, trace: Trace): ReadonlyMap<string, ReadonlySet<Surface>> {
-  return new Touching(document, trace).touched;
+  return new TouchCollector(document, trace).touched;
 }
 
-class Touching {
+class TouchCollector {
   readonly touched = new Map<string, Set<Surface>>();
   readonly #document: ProtocolDocument;
   /** Server addressed by steps without `service`. */
   readonly #service: ServiceName;
-  readonly #lines = new Map<string, Speaking>();
+  readonly #lines = new Map<string, ConnectionKind>();
 
   constructor(document: ProtocolDocument, trace: Trace) {
     this.#document = document;
@@ -52,7 +52,7 @@ class Touching {
     else if ("on" in step) this.#onLine(this.#lines.get(step.on), step);
   }
 
-  #onLine(line: Speaking | undefined, step: Step): void {
+  #onLine(line: ConnectionKind | undefined, step: Step): void {
     if (line === undefined) return;
     if ("send" in step) this.#sent(line, step.send);
     if ("closed" in step) this.#closed(line, step.closed);
@@ -89,7 +89,7 @@ class Touching {
     if (operation !== undefined) this.#touch(protocol, "endpoint", endpointName(operation));
   }
 
-  #sent({ protocol, socket }: Speaking, message: Json): void {
+  #sent({ protocol, socket }: ConnectionKind, message: Json): void {
     if (!isObject(message)) return;
     const { type, method } = message;
     if (socket === "ws" && typeof type === "string") this.#touch(protocol, "message", type);
@@ -99,7 +99,7 @@ class Touching {
   }
 
   /** Events may be nested, for example in a page of the log. */
-  #received({ protocol, socket }: Speaking, pattern: Json): void {
+  #received({ protocol, socket }: ConnectionKind, pattern: Json): void {
     const isTyped = socket === "ws" || socket === "";
     for (const { type, code, method } of objectsIn(pattern)) {
       if (typeof type === "string" && isTyped) this.#touch(protocol, "event", type);
@@ -109,7 +109,7 @@ class Touching {
     }
   }
 
-  #closed({ protocol }: Speaking, pattern: Json): void {
+  #closed({ protocol }: ConnectionKind, pattern: Json): void {
     const code = isObject(pattern) ? pattern["code"] : undefined;
     const known = protocol.closeCodes.find((one) => one.code === code);
     if (known !== undefined) this.#touch(protocol, "close code", `${known.code} ${known.name}`);

@@ -1,11 +1,11 @@
 import { ERROR_CODES } from "../../generated/gateway/error-codes.ts";
 import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import type { Mutant, Tampering } from "./mutant.ts";
+import type { FrameHandlers, Mutant } from "./mutant.ts";
 import { changed, confusingIdentities, onSocket } from "./tamper.ts";
 
 /** Changes the parameters of calls of a method. */
-function params(method: string, change: (params: JsonObject) => JsonObject): Tampering {
+function params(method: string, change: (params: JsonObject) => JsonObject): FrameHandlers {
   return {
     toServer: (frame) =>
       frame["method"] === method && isObject(frame["params"]) ? changed(frame, { params: change(frame["params"]) }) : frame,
@@ -13,7 +13,7 @@ function params(method: string, change: (params: JsonObject) => JsonObject): Tam
 }
 
 /** Changes errors with a certain number. */
-function errors(code: number, change: (error: JsonObject) => JsonObject): Tampering {
+function errors(code: number, change: (error: JsonObject) => JsonObject): FrameHandlers {
   return {
     toClient: (frame) =>
       isObject(frame["error"]) && frame["error"]["code"] === code ? changed(frame, { error: change(frame["error"]) }) : frame,

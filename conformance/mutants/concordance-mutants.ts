@@ -1,16 +1,16 @@
 import { ERROR_CODES } from "../../generated/concordance/error-codes.ts";
 import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import type { Mutant, PassedRequest, Tampering } from "./mutant.ts";
+import type { FrameHandlers, Mutant, PassedRequest } from "./mutant.ts";
 import { changed, confusingIdentities, onHttp, withoutHeader, withoutParameter } from "./tamper.ts";
 
 /** `*` or a list of entity tags. */
 const CONDITION = /^(\*|(W\/)?"[^"]*"(\s*,\s*(W\/)?"[^"]*")*)$/;
 
-type About = Pick<Mutant, "name" | "rule" | "about">;
+type MutantDescription = Pick<Mutant, "name" | "rule" | "about">;
 
 /** Creates a mutant of Concordance that changes the frames of `/stream`. */
-function onStream(about: About, make: () => Tampering): Mutant {
+function onStream(about: MutantDescription, make: () => FrameHandlers): Mutant {
   return { ...about, service: "concordance", begin: () => ({ socket: make }) };
 }
 
@@ -27,7 +27,7 @@ function withBody(request: PassedRequest, change: (body: JsonObject) => JsonObje
 }
 
 /** Drops or repeats changes sent to subscribers. `count` numbers them from 1. */
-function watched(tamper: (frame: JsonObject, count: number) => JsonObject | readonly JsonObject[] | null): Tampering {
+function watched(tamper: (frame: JsonObject, count: number) => JsonObject | readonly JsonObject[] | null): FrameHandlers {
   let count = 0;
   return {
     toClient(frame) {

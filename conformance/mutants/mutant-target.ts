@@ -1,4 +1,4 @@
-import type { Needs, NodeChoice, ServerProcess, Target, TargetServers } from "../target/target.ts";
+import type { NodeChoice, ServerProcess, ServerRequirements, Target, TargetServers } from "../target/target.ts";
 import type { ServiceName } from "../trace/format.ts";
 import type { Mutant, MutantRun } from "./mutant.ts";
 import { MutantProxy } from "./proxy.ts";
@@ -16,7 +16,7 @@ export class MutantTarget implements Target {
     this.parallel = target.parallel;
   }
 
-  async servers(needs: Needs): Promise<TargetServers> {
+  async servers(needs: ServerRequirements): Promise<TargetServers> {
     return new MutantServers(await this.#target.servers(needs), this.#mutant.service, this.#mutant.begin());
   }
 

@@ -4,7 +4,7 @@ import type { Json, JsonObject, ServiceName } from "../trace/format.ts";
 export type Frames = JsonObject | readonly JsonObject[] | null;
 
 /** Changes to the frames of a WebSocket. Without a handler, frames pass unchanged. */
-export interface Tampering {
+export interface FrameHandlers {
   /** Handles a frame from the client. */
   toServer?(frame: JsonObject, wire: TamperedWire): Frames;
   /** Handles a frame from the server. */
@@ -55,7 +55,7 @@ export interface Mutant {
 export interface MutantRun {
   /** Identities that use the token of another one. */
   impersonate?: Readonly<Record<string, string>>;
-  socket?(path: string): Tampering;
+  socket?(path: string): FrameHandlers;
   /** Changes the headers of an upgrade request. */
   upgrade?(headers: Record<string, string>): Record<string, string>;
   /** Changes a request. A returned response is sent without calling the server. */

@@ -5,7 +5,7 @@ import { WebSocket, WebSocketServer } from "ws";
 import type { Json } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { bodyOf, headersOf, jsonOr } from "../wire/body.ts";
-import type { Frames, MutantRun, PassedAnswer, PassedRequest, Tampering } from "./mutant.ts";
+import type { FrameHandlers, Frames, MutantRun, PassedAnswer, PassedRequest } from "./mutant.ts";
 
 const LARGEST_FRAME = 256 * 1024 * 1024;
 /** Headers that belong to a single connection, or that the WebSocket library generates. */
@@ -149,7 +149,7 @@ interface Chosen extends IncomingMessage {
 }
 
 /** Forwards frames between two sockets. */
-function join(client: WebSocket, upstream: WebSocket, tampering: Tampering, path: string, early: readonly [Buffer, boolean][]): void {
+function join(client: WebSocket, upstream: WebSocket, tampering: FrameHandlers, path: string, early: readonly [Buffer, boolean][]): void {
   const wire = {
     path,
     answer: (frame: Json) => client.send(JSON.stringify(frame)),

@@ -1,27 +1,27 @@
 import type { JsonObject } from "../trace/format.ts";
-import type { Frames, Mutant, MutantRun, PassedRequest, TamperedWire, Tampering } from "./mutant.ts";
+import type { FrameHandlers, Frames, Mutant, MutantRun, PassedRequest, TamperedWire } from "./mutant.ts";
 
 /** Description of a mutant. */
-type About = Pick<Mutant, "name" | "rule" | "about">;
+type MutantDescription = Pick<Mutant, "name" | "rule" | "about">;
 
 /** Creates a mutant of the gateway that changes the frames of `/ws`. `make` is called for each connection. */
-export function onSocket(about: About, make: () => Tampering): Mutant {
+export function onSocket(about: MutantDescription, make: () => FrameHandlers): Mutant {
   return { ...about, service: "gateway", begin: () => ({ socket: make }) };
 }
 
 /** Creates a mutant that changes the frames sent by the server. */
-export function onServerFrame(about: About, toClient: (frame: JsonObject, wire: TamperedWire) => Frames): Mutant {
+export function onServerFrame(about: MutantDescription, toClient: (frame: JsonObject, wire: TamperedWire) => Frames): Mutant {
   return onSocket(about, () => ({ toClient }));
 }
 
 /** Creates a mutant that changes the frames received by the server. */
-export function onClientFrame(about: About, toServer: (frame: JsonObject, wire: TamperedWire) => Frames): Mutant {
+export function onClientFrame(about: MutantDescription, toServer: (frame: JsonObject, wire: TamperedWire) => Frames): Mutant {
   return onSocket(about, () => ({ toServer }));
 }
 
 /** Creates a mutant that confuses identities, by replacing the token of one with that of another. */
 export function confusingIdentities(
-  about: About,
+  about: MutantDescription,
   impersonate: Readonly<Record<string, string>>,
   service: Mutant["service"] = "gateway",
 ): Mutant {
@@ -30,7 +30,7 @@ export function confusingIdentities(
 
 /** Creates a mutant that changes HTTP requests and responses. */
 export function onHttp(
-  about: About,
+  about: MutantDescription,
   begin: () => Pick<MutantRun, "request" | "answer" | "streamHeaders" | "event">,
   service: Mutant["service"] = "gateway",
 ): Mutant {

@@ -8,7 +8,7 @@ export interface TextTrial {
   text: string;
 }
 
-type Where = "path" | "query" | "header";
+type ParameterLocation = "path" | "query" | "header";
 
 /** Texts that cannot be parsed as a type. */
 const WRONG: Readonly<Record<string, TextTrial[]>> = {
@@ -35,13 +35,13 @@ const MAX_ENCODED_LENGTH = 8_000;
 const DOTS = new Set([".", ".."]);
 
 /** Returns texts that violate each constraint of a parameter. */
-export function brokenTexts(schema: JsonSchema, where: Where): TextTrial[] {
+export function brokenTexts(schema: JsonSchema, where: ParameterLocation): TextTrial[] {
   const wrong = typeof schema.type === "string" ? (WRONG[schema.type] ?? []) : [];
   return [...wrong, ...asTexts(breaking(schema, null))].filter(({ text }) => canCarry(where, text));
 }
 
 /** Returns texts that are just valid. A parameter without constraints accepts any text. */
-export function keptTexts(schema: JsonSchema, where: Where): TextTrial[] {
+export function keptTexts(schema: JsonSchema, where: ParameterLocation): TextTrial[] {
   const kept = asTexts(atLimit(schema, null));
   const isFree = kept.length === 0 && schema.type === "string" && schema.enum === undefined && schema.pattern === undefined;
   const all: TextTrial[] = isFree ? [{ kind: "at-limit", text: "anything" }] : kept;
@@ -52,7 +52,7 @@ function asTexts(trials: { kind: Kind; value: unknown }[]): TextTrial[] {
   return trials.map(({ kind, value }) => ({ kind, text: String(value) }));
 }
 
-function canCarry(where: Where, text: string): boolean {
+function canCarry(where: ParameterLocation, text: string): boolean {
   if (!text.isWellFormed()) return false;
   // An empty header counts as none.
   if (where === "header") return text !== "" && HEADER_TEXT.test(text) && text.trim() === text;

@@ -6,7 +6,7 @@ import { runOverConnections } from "./run-cases.ts";
 import { casesPerConnection, pathOf } from "./run-ws.ts";
 
 /** A call that always succeeds and has no effect. */
-interface Harmless {
+interface NoOpCall {
   method: string;
   params: object;
 }
@@ -28,7 +28,7 @@ export function runStream(protocol: ProtocolModel, server: Server, cases: readon
   return run(open, { method: "cluster/status", params: {} }, cases, casesPerConnection(protocol));
 }
 
-function run(open: () => Promise<Conversation>, harmless: Harmless, cases: readonly Case[], perConnection: number): Promise<CaseResult[]> {
+function run(open: () => Promise<Conversation>, harmless: NoOpCall, cases: readonly Case[], perConnection: number): Promise<CaseResult[]> {
   const isUsable = async (conversation: Conversation, number: number) => {
     const answer = await answered(conversation, `check-${number}`, harmless.method, harmless.params);
     return answer?.["result"] !== undefined;

@@ -9,7 +9,7 @@ import type { Shapes } from "./shapes.ts";
 const PLACES = ["Seq", "Count", "Revision", "ConfigRevision"];
 
 /** Values that a trace generates before sending them. */
-export type Made = Record<string, Json>;
+export type GeneratedValues = Record<string, Json>;
 
 /** Writes the messages sent by a client. Replaces values specific to the recorded conversation by variables. */
 export class MessageWriter {
@@ -17,7 +17,7 @@ export class MessageWriter {
   readonly #clientValues: ClientValues;
   readonly #identityOf: (token: string) => string;
   /** Variables to set before the next step. */
-  made: Made = {};
+  made: GeneratedValues = {};
 
   constructor(known: KnownValues, clientValues: ClientValues, identityOf: (token: string) => string) {
     this.#known = known;
@@ -62,7 +62,7 @@ export class MessageWriter {
   }
 
   /** Returns the variables to set for everything written since the last call. */
-  takeMade(): Made | null {
+  takeMade(): GeneratedValues | null {
     const { made } = this;
     this.made = {};
     return Object.keys(made).length === 0 ? null : made;

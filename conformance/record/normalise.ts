@@ -163,7 +163,7 @@ class Normaliser {
     if (line === undefined || line.isClosed) return;
     if (one.kind === "sentBinary") this.#add({ on: one.on, sendBinary: one.base64 });
     else if (one.kind === "sent") this.#say(one.on, line, one.text);
-    else this.#hear(one.on, line, one.frame);
+    else this.#receive(one.on, line, one.frame);
   }
 
   #say(on: string, line: Connection, text: string): void {
@@ -187,7 +187,7 @@ class Normaliser {
     this.#add({ on, send: asked === undefined ? answer : { ...answer, id: reference(asked) } });
   }
 
-  #hear(on: string, line: Connection, frame: Json): void {
+  #receive(on: string, line: Connection, frame: Json): void {
     if (isPeriodic(frame)) return;
     const shapes = this.#shapes[line.service];
     const pattern = this.#patternOf(shapes, line, frame);

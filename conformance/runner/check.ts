@@ -1,4 +1,4 @@
-import type { Needs } from "../target/target.ts";
+import type { ServerRequirements } from "../target/target.ts";
 import type { CheckContext } from "./check-context.ts";
 
 /** A check of a server. `run` throws `RuleBroken` if the server violates the contract. */
@@ -9,7 +9,7 @@ export interface Check {
   covers: readonly string[];
   /** Description in a sentence. */
   about: string;
-  needs: Needs;
+  needs: ServerRequirements;
   /** Spends most of its time waiting for timeouts: starts first, and runs in addition to the parallel checks. */
   waits?: boolean;
   /** Replays a trace, which is quick. */

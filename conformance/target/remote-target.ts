@@ -2,7 +2,14 @@ import { randomBytes } from "node:crypto";
 import type { ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
-import { MissingPrerequisite, type Needs, type NodeChoice, type ServerProcess, type Target, type TargetServers } from "./target.ts";
+import {
+  MissingPrerequisite,
+  type NodeChoice,
+  type ServerProcess,
+  type ServerRequirements,
+  type Target,
+  type TargetServers,
+} from "./target.ts";
 
 /** Addresses and credentials of a running target. */
 export interface RemoteOptions {
@@ -25,7 +32,7 @@ export class RemoteTarget implements Target {
     this.#options = options;
   }
 
-  async servers({ env, restarts, nodes }: Needs): Promise<TargetServers> {
+  async servers({ env, restarts, nodes }: ServerRequirements): Promise<TargetServers> {
     if (env !== undefined) throw new MissingPrerequisite(`Requires a gateway started with ${Object.keys(env).join(", ")}: use --start.`);
     if (restarts) throw new MissingPrerequisite("Requires restarting the server: use --start.");
     if (nodes !== undefined && this.#options.concordance.length < nodes) {

@@ -7,7 +7,7 @@ import { GatewayServer } from "./gateway-server.ts";
 import { Issuer } from "./issuer.ts";
 import { Lazy } from "./lazy.ts";
 import { StartedServers } from "./started-servers.ts";
-import { MissingPrerequisite, type Needs, type Target, type TargetServers } from "./target.ts";
+import { MissingPrerequisite, type ServerRequirements, type Target, type TargetServers } from "./target.ts";
 import { TemporaryFolder } from "./temporary-folder.ts";
 
 /** Commands that start the servers to be checked. */
@@ -56,7 +56,7 @@ export class StartedTarget implements Target {
     return new StartedTarget(options, await Issuer.start(), folder);
   }
 
-  async servers({ env, restarts = false, nodes }: Needs): Promise<TargetServers> {
+  async servers({ env, restarts = false, nodes }: ServerRequirements): Promise<TargetServers> {
     const number = this.#lastNumber++;
     const cluster = nodes === undefined ? this.#cluster : new Lazy(() => this.#startCluster(nodes));
     const isOwn = env !== undefined || restarts || nodes !== undefined;

@@ -6,7 +6,7 @@ export class MissingPrerequisite extends Error {
 }
 
 /** Requirements of a check in addition to a running server. */
-export interface Needs {
+export interface ServerRequirements {
   /** Requires its own gateway with this environment. */
   env?: Record<string, string>;
   /** Requires killing or stopping the server. */
@@ -45,7 +45,7 @@ export interface ServerProcess {
 
 /** The servers to be checked. */
 export interface Target {
-  servers(needs: Needs): Promise<TargetServers>;
+  servers(needs: ServerRequirements): Promise<TargetServers>;
   /** Number of checks that may run in parallel. */
   readonly parallel: number;
   end(): Promise<void>;

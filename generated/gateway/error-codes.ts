@@ -49,7 +49,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
    */
   FORBIDDEN: { status: 403, rpcCode: -32003, retryable: false },
   /**
-   * The sign-in is too old for this action, or was made without the second factor that the user has. Sign in again, and repeat the
+   * The sign-in is too old for this action, or skipped the two-factor authentication of the user. Sign in again, and repeat the
    * request with the new token. The limit is `stepUpTime`.
    */
   STEP_UP_REQUIRED: { status: 403, rpcCode: -32003, retryable: false },

@@ -2709,20 +2709,20 @@ export interface SearchOperations<Call> {
 }
 
 export interface SignInProvidersOperations<Call> {
-  /** Lists the tenant's sign-in providers by name. */
+  /** Lists the tenant's single sign-on (SSO) providers by name. */
   readonly list: (input: SignInProvidersListInput, call: Call) => Promise<SignInProvidersListResult>;
 
-  /** Returns a sign-in provider. Fails with `NOT_FOUND` if it does not exist. */
+  /** Returns a single sign-on provider. Fails with `NOT_FOUND` if it does not exist. */
   readonly read: (input: SignInProvidersReadInput, call: Call) => Promise<SignInProvidersReadResult>;
 
   /**
-   * Creates or replaces a sign-in provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
+   * Creates or replaces a single sign-on provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
    * an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
    * `CONFLICT` if people have no accounts at the gateway.
    */
   readonly write: (input: SignInProvidersWriteInput, call: Call) => Promise<SignInProvidersWriteResult>;
 
-  /** Deletes a sign-in provider, and ends all sessions that began there. */
+  /** Deletes a single sign-on provider, and ends all sessions that began there. */
   readonly delete: (input: SignInProvidersDeleteInput, call: Call) => Promise<SignInProvidersDeleteResult>;
 }
 

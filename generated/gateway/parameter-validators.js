@@ -13967,7 +13967,7 @@ return errors === 0;
 
 export const SignInProvidersRead_path = validate163;
 const schema300 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersRead_path"};
-const schema301 = {"description":"Name of a sign-in provider, chosen by the caller. Part of its redirect URL.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema301 = {"description":"Name of a single sign-on provider, chosen by the caller. Part of its redirect URL.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 
 function validate163(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersRead_path" */;

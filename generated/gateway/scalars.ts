@@ -150,7 +150,7 @@ export const SCALARS = {
   SessionId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Display name of a session. */
   SessionName: { minLength: 1, maxLength: 200 },
-  /** Name of a sign-in provider, chosen by the caller. Part of its redirect URL. */
+  /** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */
   SignInProviderName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
   /** ID of a skill, assigned by the gateway. */
   SkillId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },

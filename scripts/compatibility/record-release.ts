@@ -35,7 +35,7 @@ const user = new User(gateway.url);
 await configure(gateway.url);
 await talk("echo", TEXT, "again");
 await talk("coding-agent", "Write something", "And once more");
-await ask(gateway.url, `/sessions/${await talk("echo", "put away")}/archive`, {});
+await ask(gateway.url, `/sessions/${await talk("echo", "archived")}/archive`, {});
 await sendUploads();
 const id = String((await ask(gateway.url, "/sessions", { agentType: "coding-agent", name: "Killed" }))["id"]);
 await user.join(id);

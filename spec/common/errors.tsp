@@ -55,7 +55,7 @@ enum ErrorCode {
   @httpStatus(403) @rpcCode(-32003) FORBIDDEN,
 
   /**
-   * The sign-in is too old for this action, or was made without the second factor that the user has. Sign in again, and repeat the
+   * The sign-in is too old for this action, or skipped the two-factor authentication of the user. Sign in again, and repeat the
    * request with the new token. The limit is `stepUpTime`.
    */
   @httpStatus(403) @rpcCode(-32003) STEP_UP_REQUIRED,

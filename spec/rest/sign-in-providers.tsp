@@ -4,7 +4,7 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Name of a sign-in provider, chosen by the caller. Part of its redirect URL. */
+/** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */
 @minLength(1)
 @maxLength(64)
 @pattern("^[a-z][a-z0-9_-]*$")
@@ -53,10 +53,10 @@ model SignInProvider {
   redirectUrl: string;
 }
 
-/** A page of sign-in providers, by name. */
+/** A page of single sign-on providers, by name. */
 model SignInProviderPage is Page<SignInProvider>;
 
-/** Request body for creating or replacing a sign-in provider. */
+/** Request body for creating or replacing a single sign-on provider. */
 model NewSignInProvider {
   /** Name on the sign-in page. By default the name of the provider. */
   company?: CompanyName;
@@ -79,27 +79,27 @@ model NewSignInProvider {
   role?: RoleName;
 }
 
-/** Data of the journal's entries about sign-in providers. Their subject is `sign-in-providers/{name}`. */
+/** Data of the journal's entries about single sign-on providers. Their subject is `sign-in-providers/{name}`. */
 model SignInProviderEntries {
-  /** A sign-in provider was created. */
+  /** A single sign-on provider was created. */
   `sign_in_provider.created`: {};
 
-  /** A sign-in provider was changed. */
+  /** A single sign-on provider was changed. */
   `sign_in_provider.changed`: {};
 
-  /** A sign-in provider was deleted. */
+  /** A single sign-on provider was deleted. */
   `sign_in_provider.deleted`: {};
 }
 
 @route("/api/v1/sign-in-providers")
 @tag("Sign-in providers")
 interface SignInProviders {
-  /** Lists the tenant's sign-in providers by name. */
+  /** Lists the tenant's single sign-on (SSO) providers by name. */
   @get
   @permission(Permission.tenantAdmin)
   list(...PageRequest): SignInProviderPage | Problem;
 
-  /** Returns a sign-in provider. Fails with `NOT_FOUND` if it does not exist. */
+  /** Returns a single sign-on provider. Fails with `NOT_FOUND` if it does not exist. */
   @get
   @route("/{name}")
   @permission(Permission.tenantAdmin)
@@ -107,7 +107,7 @@ interface SignInProviders {
   read(@path name: SignInProviderName): Versioned<SignInProvider> | NotModified | Problem;
 
   /**
-   * Creates or replaces a sign-in provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
+   * Creates or replaces a single sign-on provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
    * an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
    * `CONFLICT` if people have no accounts at the gateway.
    */
@@ -125,7 +125,7 @@ interface SignInProviders {
     @body body: NewSignInProvider,
   ): Versioned<SignInProvider> | Created<SignInProvider> | Problem;
 
-  /** Deletes a sign-in provider, and ends all sessions that began there. */
+  /** Deletes a single sign-on provider, and ends all sessions that began there. */
   @delete
   @route("/{name}")
   @permission(Permission.tenantAdmin)

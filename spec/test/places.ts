@@ -2,7 +2,7 @@ import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
 import type { Spec } from "./specs.ts";
 
 /** A field within a valid value of a type. */
-export interface Place {
+export interface FieldLocation {
   type: string;
   /** JSON Pointer to the field. */
   pointer: string;
@@ -13,8 +13,8 @@ export interface Place {
 }
 
 /** Every field of a valid value, at any depth, that the type says something of. */
-export function placesIn(spec: Spec, type: string, base: unknown): Place[] {
-  const found: Place[] = [];
+export function placesIn(spec: Spec, type: string, base: unknown): FieldLocation[] {
+  const found: FieldLocation[] = [];
   const visit = (pointer: string, schema: JsonSchema, value: unknown): void => {
     const plain = spec.resolved(schema);
     for (const option of plain.anyOf ?? []) if (fits(spec, option, value)) visit(pointer, option, value);
@@ -29,7 +29,7 @@ export function placesIn(spec: Spec, type: string, base: unknown): Place[] {
 }
 
 /** The value in which the field holds something else. */
-export function placed({ pointer, base }: Place, value: unknown): unknown {
+export function placed({ pointer, base }: FieldLocation, value: unknown): unknown {
   if (pointer === "") return value;
   const copy = structuredClone(base);
   const names = pointer.slice(1).split("/");

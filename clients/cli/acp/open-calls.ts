@@ -7,7 +7,7 @@ import { callText, fieldsOf, type IdText, notificationText, type Outcome } from 
  * - `sent`: it was sent.
  * - `postponed`: the gateway has deferred it to a later time or to the next connection.
  */
-export type Standing = "waits" | "sent" | "postponed";
+export type CallState = "waits" | "sent" | "postponed";
 
 /** A call of the editor without a response yet. */
 export interface OpenCall {
@@ -17,7 +17,7 @@ export interface OpenCall {
   readonly editorId: IdText;
   readonly method: string;
   readonly params: unknown;
-  standing: Standing;
+  standing: CallState;
   /** Whether it was sent on a connection that was lost. */
   isRepeated: boolean;
   /** Whether a gateway rejected it because it was shutting down. */
@@ -42,7 +42,7 @@ export function cancellationOf({ gatewayId }: OpenCall): string {
 }
 
 /** Treatment of a call whose response was lost: send it again, or report an unknown outcome. */
-export type Fate = "again" | "unknown";
+export type LostCallPolicy = "again" | "unknown";
 
 /** Methods that are safe to repeat. */
 const REPEATABLE: ReadonlySet<string> = new Set([
@@ -66,7 +66,7 @@ const REPEATABLE: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns what to do with a call whose response was lost. Pure. */
-export function outcomeOfLostAnswer({ method, params }: Pick<OpenCall, "method" | "params">): Fate {
+export function outcomeOfLostAnswer({ method, params }: Pick<OpenCall, "method" | "params">): LostCallPolicy {
   return REPEATABLE.has(method) || isConditionalWrite(method, params) ? "again" : "unknown";
 }
 

@@ -5,7 +5,7 @@ import type { Command } from "../definitions/command.ts";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
 
 /** Words that may follow others on a command line. */
-interface Place {
+interface CompletionContext {
   /** The words after `diminuendo`. */
   readonly after: string;
   /** The option whose value follows; null for arguments and further options. */
@@ -14,7 +14,7 @@ interface Place {
   readonly choices: readonly (readonly [word: string, about: string])[];
 }
 
-const SCRIPTS: Readonly<Record<string, (places: readonly Place[]) => string>> = { bash, zsh, fish };
+const SCRIPTS: Readonly<Record<string, (places: readonly CompletionContext[]) => string>> = { bash, zsh, fish };
 
 /**
  * Prints the script that completes commands in a shell. It contains all words, so that the shell neither starts a program nor evaluates
@@ -26,12 +26,12 @@ export async function printScript(line: CommandLine): Promise<ExitCode> {
 }
 
 /** Returns all places with something to complete, the most specific first. */
-function places(): Place[] {
+function places(): CompletionContext[] {
   return [...COMMANDS.flatMap(placesOf), ...[...GROUPS, ""].map((group) => ({ after: group, option: null, choices: membersOf(group) }))];
 }
 
-function placesOf({ name, options, arguments: known = [] }: Command): Place[] {
-  const values = Object.entries(options).flatMap(([option, { choices }]): Place[] =>
+function placesOf({ name, options, arguments: known = [] }: Command): CompletionContext[] {
+  const values = Object.entries(options).flatMap(([option, { choices }]): CompletionContext[] =>
     choices === undefined ? [] : [{ after: name, option: `--${option}`, choices: choices.map((choice) => [choice, ""]) }],
   );
   const words = known.flatMap(({ choices = [] }) => choices.map((choice) => [choice, ""] as const));
@@ -40,7 +40,7 @@ function placesOf({ name, options, arguments: known = [] }: Command): Place[] {
 }
 
 /** Returns the words that may follow those of a group, or begin a command. */
-function membersOf(group: string): Place["choices"] {
+function membersOf(group: string): CompletionContext["choices"] {
   const names = COMMANDS.map(({ name, about }) => [name, about] as const);
   const groups = GROUPS.map((name) => [name, `commands for ${name}`] as const);
   return [...names, ...groups].flatMap(([name, about]) => {
@@ -51,12 +51,12 @@ function membersOf(group: string): Place["choices"] {
 }
 
 /** Returns the patterns of a `case` that the words before the cursor match. */
-function patternsOf({ after, option }: Place): string {
+function patternsOf({ after, option }: CompletionContext): string {
   if (option !== null) return `"${after} "*"${option}"`;
   return COMMANDS.some(({ name }) => name === after) ? `"${after}"|"${after} "*` : `"${after}"`;
 }
 
-function bash(all: readonly Place[]): string {
+function bash(all: readonly CompletionContext[]): string {
   const cases = all.map((place) => `    ${patternsOf(place)}) choices="${place.choices.map(([word]) => word).join(" ")}" ;;`);
   return `_diminuendo() {
   local choices=""
@@ -69,7 +69,7 @@ complete -o default -F _diminuendo diminuendo
 `;
 }
 
-function zsh(all: readonly Place[]): string {
+function zsh(all: readonly CompletionContext[]): string {
   const entry = ([word, about]: readonly [string, string]) => zshText(about === "" ? word : `${word}:${about}`);
   const cases = all.map((place) => `    ${patternsOf(place)}) choices=(${place.choices.map(entry).join(" ")}) ;;`);
   return `#compdef diminuendo
@@ -85,7 +85,7 @@ compdef _diminuendo diminuendo
 }
 
 /** fish completes options and their values itself. */
-function fish(all: readonly Place[]): string {
+function fish(all: readonly CompletionContext[]): string {
   const words = all.flatMap(({ after, option, choices }) =>
     choices
       .filter(([word]) => option === null && !word.startsWith("--"))

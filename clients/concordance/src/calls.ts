@@ -7,7 +7,7 @@ import { LIMITS } from "./generated/limits.ts";
 import type { Operation } from "./generated/types.ts";
 
 /** The parameters that decide how a call is routed and retried. */
-interface Deciding {
+interface RoutingParams {
   readonly consistency?: string | undefined;
   readonly cas?: number | undefined;
   readonly operations?: readonly Operation[] | undefined;
@@ -23,7 +23,7 @@ const ENVELOPE_LEVELS = 1;
  *
  * @param isForced whether the call may be repeated although it may then take effect twice
  */
-export function makeCall(router: Router, method: StreamMethod, params: Deciding, isForced: boolean): Promise<object> {
+export function makeCall(router: Router, method: StreamMethod, params: RoutingParams, isForced: boolean): Promise<object> {
   return new Promise((resolve, reject) => {
     // Check the limits here: the node would close the connection, or could not say which call it rejects.
     const text = encodeParams(params);

@@ -79,7 +79,7 @@ export class User {
       case "call":
         return this.#connected.request(parameters["type"] as never, parameters["fields"] as never);
       case "on":
-        return void this.#connected.on(parameters["type"] as never, (item) => this.#hear(parameters["as"] ?? "", "listener", item));
+        return void this.#connected.on(parameters["type"] as never, (item) => this.#receive(parameters["as"] ?? "", "listener", item));
       case "join":
         return this.#join(parameters as unknown as JoinParameters);
       case "read":
@@ -140,11 +140,11 @@ export class User {
     this.#sessions.set(as, session);
     if (!reads) return session.snapshot;
     for (const type of [...DURABLE_EVENTS, ...also, "reset"]) {
-      session.on(type as SessionItem["type"], (item) => this.#hear(as, "listener", itemOf(item)));
+      session.on(type as SessionItem["type"], (item) => this.#receive(as, "listener", itemOf(item)));
     }
-    session.on("ended", ({ error }) => this.#hear(as, "listener", { type: "ended", error: describeError(error) }));
+    session.on("ended", ({ error }) => this.#receive(as, "listener", { type: "ended", error: describeError(error) }));
     for (const type of ["session_synced", "session_deleted"] as const) {
-      session.on(type, (item) => this.#hear(`${as}.notices`, "listener", item));
+      session.on(type, (item) => this.#receive(`${as}.notices`, "listener", item));
     }
     void this.#loop(as, session.events());
     return session.snapshot;
@@ -170,16 +170,16 @@ export class User {
     let taken = 0;
     try {
       for await (const item of items) {
-        this.#hear(name, "loop", itemOf(item));
+        this.#receive(name, "loop", itemOf(item));
         if (++taken === count) return;
       }
     } catch (error) {
       failure = error as Error;
     }
-    this.#hear(name, "loop", { type: "ended", error: describeError(failure) });
+    this.#receive(name, "loop", { type: "ended", error: describeError(failure) });
   }
 
-  #hear(heard: string, via: string, item: object): void {
+  #receive(heard: string, via: string, item: object): void {
     this.#write({ heard, via, item });
   }
 }

@@ -18,10 +18,10 @@ const get: PlannedOperation = { op: "get", isLocal: false, ...place };
 const result = (of: unknown): Reply => ({ kind: "result", result: of });
 const error = (code: ErrorCode, more: object = {}): Reply => ({ kind: "error", code, data: { code, ...more } });
 
-type Told = readonly [plan: PlannedOperation, reply: Reply];
+type Exchange = readonly [plan: PlannedOperation, reply: Reply];
 
 /** Returns the checker's verdict for operations that ran one after the other. */
-async function verdictOf(told: readonly Told[]): Promise<string> {
+async function verdictOf(told: readonly Exchange[]): Promise<string> {
   const path = join(await temporaryFolder(), "history.jsonl");
   const history = new History(path);
   for (const [at, [plan, reply]] of told.entries()) {
@@ -51,7 +51,7 @@ const batchDone = result({
 });
 
 test("the responses of a correct store are linearizable", async () => {
-  const told: Told[] = [
+  const told: Exchange[] = [
     [get, error("NOT_FOUND")],
     [set("a", 0), result(entry("a", 1))],
     [set("x", 0), error("CAS_CONFLICT", { currentVersion: 1 })],
@@ -67,7 +67,7 @@ test("the responses of a correct store are linearizable", async () => {
   expect(await verdictOf(told)).toBe("linearizable");
 });
 
-test.each<[string, Told[]]>([
+test.each<[string, Exchange[]]>([
   [
     "a lost acknowledged write",
     [

@@ -1,5 +1,5 @@
 import type { ChaosNode } from "../cluster/chaos-node.ts";
-import { between, type Direction, type Obstacle } from "../network/links.ts";
+import { between, type Direction, type LinkFault } from "../network/links.ts";
 import type { FaultContext } from "./context.ts";
 
 /** From hardly noticeable to longer than an election, in ms. */
@@ -33,14 +33,14 @@ export async function slowDown(context: FaultContext): Promise<boolean> {
   return await obstruct(context, between([one], [other]), { kind: "delay", ms: context.random.pick(DELAYS) });
 }
 
-async function obstruct(context: FaultContext, directions: readonly Direction[], obstacle: Obstacle): Promise<boolean> {
+async function obstruct(context: FaultContext, directions: readonly Direction[], obstacle: LinkFault): Promise<boolean> {
   const heal = context.cluster.links.obstruct(directions, obstacle);
   await context.waitDuration();
   heal();
   return true;
 }
 
-function cut(context: FaultContext): Obstacle {
+function cut(context: FaultContext): LinkFault {
   return context.random.chance(0.5) ? { kind: "refuse" } : { kind: "silence" };
 }
 

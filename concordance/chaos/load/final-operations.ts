@@ -2,7 +2,7 @@ import type { ChaosCluster } from "../cluster/chaos-cluster.ts";
 import { Connection } from "./connection.ts";
 import type { History } from "./history.ts";
 import { entriesOf } from "./history-entries.ts";
-import { nameOf, type Place, type PlannedOperation, ROOT } from "./plan.ts";
+import { type EntryAddress, nameOf, type PlannedOperation, ROOT } from "./plan.ts";
 
 const PATIENCE_MS = 10_000;
 /** Number of keys per call. */
@@ -23,7 +23,7 @@ export async function writeMarkers(cluster: ChaosCluster, history: History): Pro
 
 /** Reads every key of the history on every node. @throws Error if that fails */
 export async function readEverything(cluster: ChaosCluster, history: History): Promise<void> {
-  const places = new Map<string, Place>();
+  const places = new Map<string, EntryAddress>();
   for (const { op, namespace, key, args } of history.operations) {
     if (op === "list") continue;
     for (const place of op === "batch" ? args.operations : [{ namespace, key }])

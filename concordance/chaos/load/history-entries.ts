@@ -6,14 +6,14 @@ import type { Entry } from "./history.ts";
 import type { PlannedOperation } from "./plan.ts";
 
 /** Process and time of an operation, in nanoseconds of the history. */
-export interface Occasion {
+export interface OperationTiming {
   readonly process: number;
   readonly start: number;
   readonly end: number;
 }
 
 /** Converts an operation and its response to entries of the history. Returns none for unsent operations and local reads. */
-export function entriesOf(plan: PlannedOperation, reply: Reply, occasion: Occasion): Entry[] {
+export function entriesOf(plan: PlannedOperation, reply: Reply, occasion: OperationTiming): Entry[] {
   if (reply.kind === "unsent" || (plan.op === "get" && plan.isLocal)) return [];
   const { result } = reply.kind === "result" ? reply : { result: undefined };
   const failure = failureOf(reply);

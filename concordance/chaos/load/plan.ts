@@ -13,7 +13,7 @@ const KEYS_PER_NAMESPACE = 3;
 const GENERATION_MS = 1_500;
 const LARGE_VALUE = 4_000;
 
-export interface Place {
+export interface EntryAddress {
   readonly namespace: string;
   readonly key: string;
 }
@@ -22,11 +22,11 @@ type Timed = { readonly expiresAt?: number };
 
 /** An operation to run. Local reads are not part of the history because they guarantee nothing. */
 export type PlannedOperation =
-  | ({ readonly op: "get"; readonly isLocal: boolean } & Place)
-  | { readonly op: "mget"; readonly keys: readonly Place[] }
+  | ({ readonly op: "get"; readonly isLocal: boolean } & EntryAddress)
+  | { readonly op: "mget"; readonly keys: readonly EntryAddress[] }
   | { readonly op: "list"; readonly namespace: string }
-  | ({ readonly op: "set"; readonly value: string; readonly cas?: number } & Timed & Place)
-  | ({ readonly op: "delete"; readonly cas?: number } & Place)
+  | ({ readonly op: "set"; readonly value: string; readonly cas?: number } & Timed & EntryAddress)
+  | ({ readonly op: "delete"; readonly cas?: number } & EntryAddress)
   | { readonly op: "batch"; readonly operations: readonly (Write & Timed)[] };
 
 /** Chooses the operations of a client. */
@@ -57,11 +57,11 @@ export class Planner {
   }
 
   /** Records a version returned to the client. */
-  saw(place: Place, version: number): void {
+  saw(place: EntryAddress, version: number): void {
     this.#versions.set(nameOf(place), version);
   }
 
-  #place(): Place {
+  #place(): EntryAddress {
     const chance = this.#random.next();
     if (chance < 0.08) return { namespace: STEADY, key: `s${this.#random.below(2)}` };
     if (chance < 0.2) return { namespace: this.#listed(), key: `l${this.#random.below(3)}` };
@@ -70,11 +70,11 @@ export class Planner {
   }
 
   /** Returns a key of the set used in batches. */
-  #shared(): Place {
+  #shared(): EntryAddress {
     return { namespace: this.#random.pick(NAMESPACES), key: `${this.#generation()}.${this.#random.below(KEYS_PER_NAMESPACE)}` };
   }
 
-  #places(count: number): Place[] {
+  #places(count: number): EntryAddress[] {
     return Array.from({ length: count }, () => this.#shared());
   }
 
@@ -99,12 +99,12 @@ export class Planner {
     return writes;
   }
 
-  #guard(place: Place, probability: number): { readonly cas?: number } {
+  #guard(place: EntryAddress, probability: number): { readonly cas?: number } {
     return this.#random.chance(probability) ? { cas: this.#version(place) } : {};
   }
 
   /** Returns a version to expect: often the right one, sometimes an old one or 0. */
-  #version(place: Place): number {
+  #version(place: EntryAddress): number {
     return this.#random.chance(0.25) ? 0 : (this.#versions.get(nameOf(place)) ?? 0);
   }
 
@@ -121,10 +121,10 @@ export class Planner {
   }
 }
 
-function isBrief({ namespace }: Place): boolean {
+function isBrief({ namespace }: EntryAddress): boolean {
   return namespace === BRIEF;
 }
 
-export function nameOf({ namespace, key }: Place): string {
+export function nameOf({ namespace, key }: EntryAddress): string {
   return `${namespace} ${key}`;
 }

@@ -1,5 +1,5 @@
 /** Disturbance of the messages from one node to another. */
-export type Obstacle =
+export type LinkFault =
   /** Connections and connection attempts are reset. Always affects both directions. */
   | { readonly kind: "refuse" }
   /** Nothing arrives, and no error is reported. Data sent in the meantime arrives afterwards, like with TCP. */
@@ -19,11 +19,11 @@ export interface LinkState {
 
 /** Disturbances of the connections between nodes, by direction. Several of them add up. */
 export class Links {
-  readonly #obstacles = new Map<string, Set<Obstacle>>();
+  readonly #obstacles = new Map<string, Set<LinkFault>>();
   readonly #listeners = new Set<() => void>();
 
   /** Adds an obstacle to some directions. Returns a function that removes it. */
-  obstruct(directions: readonly Direction[], obstacle: Obstacle): () => void {
+  obstruct(directions: readonly Direction[], obstacle: LinkFault): () => void {
     // Use a separate object per call, so that removing one obstacle keeps equal ones.
     const own = { ...obstacle };
     for (const direction of directions) this.#at(direction).add(own);
@@ -50,7 +50,7 @@ export class Links {
     return () => this.#listeners.delete(listener);
   }
 
-  #at([from, to]: Direction): Set<Obstacle> {
+  #at([from, to]: Direction): Set<LinkFault> {
     const name = `${from}>${to}`;
     const obstacles = this.#obstacles.get(name) ?? new Set();
     this.#obstacles.set(name, obstacles);

@@ -3,14 +3,14 @@ import { type CheckOptions, checkHistory, checkWith } from "./check.ts";
 import { isJepsenLog, readJepsenLog } from "./jepsen-log.ts";
 import { readJsonLines } from "./json-lines.ts";
 import { registerModel } from "./register-model.ts";
-import type { Verdict } from "./types.ts";
+import type { LinearizabilityResult } from "./types.ts";
 
 /**
  * Checks a history: JSON lines, or a Jepsen log about a register. Detects the format from the text.
  *
  * @throws BadHistory if it has neither format, or no operations
  */
-export function checkText(text: string, options: CheckOptions = {}): Verdict & { readonly operations: number } {
+export function checkText(text: string, options: CheckOptions = {}): LinearizabilityResult & { readonly operations: number } {
   if (isJepsenLog(text)) {
     const operations = some(readJepsenLog(text));
     return { ...checkWith(registerModel, operations, options), operations: operations.length };

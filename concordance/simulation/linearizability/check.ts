@@ -2,7 +2,7 @@ import { explain } from "./explain.ts";
 import type { Model, Recorded } from "./model.ts";
 import { search } from "./search.ts";
 import { createStoreModel } from "./store-model.ts";
-import type { Operation, Verdict } from "./types.ts";
+import type { LinearizabilityResult, Operation } from "./types.ts";
 
 export interface CheckOptions {
   /** Time limit for the complete history. Default: one minute. */
@@ -18,7 +18,7 @@ const DEFAULT_MAX_STATES = 3_000_000;
  * Checks whether a history of Concordance is linearizable: whether a store that runs one operation at a time, each between its
  * start and its end, could have produced it.
  */
-export function checkHistory(operations: readonly Operation[], options: CheckOptions = {}): Verdict {
+export function checkHistory(operations: readonly Operation[], options: CheckOptions = {}): LinearizabilityResult {
   return checkWith(createStoreModel(operations), operations, options);
 }
 
@@ -27,7 +27,7 @@ export function checkWith<State, Op extends Recorded>(
   model: Model<State, Op>,
   operations: readonly Op[],
   { timeoutMs = DEFAULT_TIMEOUT_MS, maxStates = DEFAULT_MAX_STATES }: CheckOptions = {},
-): Verdict {
+): LinearizabilityResult {
   const limits = { deadline: performance.now() + timeoutMs, maxStates };
   // Check small parts first, so that a large part that uses up the time does not block the others.
   const parts = [...model.partition(operations)].sort((a, b) => a.length - b.length);

@@ -1,11 +1,11 @@
 import { isUnknown, type Model, type Recorded } from "./model.ts";
-import type { Stuck } from "./search.ts";
+import type { DeadEnd } from "./search.ts";
 
 /** Maximum number of operations shown per list. */
 const SHOWN = 12;
 
 /** Describes the point at which the search for an order failed. */
-export function explain<State, Op extends Recorded>(model: Model<State, Op>, part: readonly Op[], stuck: Stuck<State, Op>): string {
+export function explain<State, Op extends Recorded>(model: Model<State, Op>, part: readonly Op[], stuck: DeadEnd<State, Op>): string {
   const { order, state, candidates, unspent, placed, completed } = stuck;
   const line = (operation: Op) => `  ${describe(model, operation)}`;
   const hidden = Math.max(0, order.length - SHOWN);

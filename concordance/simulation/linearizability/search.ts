@@ -1,10 +1,10 @@
 import { type Entry, lift, type OpenCall, timeline, unlift } from "./entries.ts";
 import { type Frontier, frontierOf } from "./frontier.ts";
 import type { Model, Recorded } from "./model.ts";
-import { Placed, Seen } from "./seen.ts";
+import { PlacedOperations, Seen } from "./seen.ts";
 
 /** Furthest point of a search that found no order. */
-export interface Stuck<State, Op> {
+export interface DeadEnd<State, Op> {
   readonly outcome: "stuck";
   /** The longest order found, including operations with unknown outcome that took effect. */
   readonly order: readonly Op[];
@@ -20,7 +20,7 @@ export interface Stuck<State, Op> {
 
 export type SearchResult<State, Op> =
   | { readonly outcome: "found"; readonly order: readonly Op[] }
-  | Stuck<State, Op>
+  | DeadEnd<State, Op>
   | { readonly outcome: "gave up"; readonly reason: string };
 
 export interface SearchLimits {
@@ -86,12 +86,12 @@ export function search<State, Op extends Recorded>(
 ): SearchResult<State, Op> {
   const { head, completed, open } = timeline(part);
   const effects = new Map(open.map(({ operation }) => [operation, model.effect(operation)]));
-  const placed = new Placed(completed);
+  const placed = new PlacedOperations(completed);
   const seen = new Seen();
 
   const start = model.initial(part);
   const frames: Frame<State, Op>[] = [];
-  let furthest: Stuck<State, Op> | null = null;
+  let furthest: DeadEnd<State, Op> | null = null;
   enter(null, -1, { state: start, key: model.key(start), spent: 0n, by: null });
 
   for (let steps = 1; head.after; steps++) {

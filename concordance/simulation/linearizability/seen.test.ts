@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Placed, Seen } from "./seen.ts";
+import { PlacedOperations, Seen } from "./seen.ts";
 
 test("a state is new once", () => {
   const seen = new Seen();
@@ -38,7 +38,7 @@ test("sets of placed operations have equal keys only if they are equal", () => {
   // All sets that consist of the first operations and one more.
   for (let missing = 0; missing < size; missing++) {
     for (let highest = missing + 1; highest < size; highest++) {
-      const placed = new Placed(size);
+      const placed = new PlacedOperations(size);
       for (let index = 0; index < missing; index++) placed.flip(index);
       placed.flip(highest);
       keys.add(placed.key(missing, highest));

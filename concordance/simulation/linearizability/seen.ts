@@ -1,7 +1,7 @@
 const WORD_BITS = 16;
 
 /** The set of placed operations. Its key is short if few operations are concurrent. */
-export class Placed {
+export class PlacedOperations {
   readonly #words: Uint16Array;
 
   constructor(size: number) {

@@ -83,7 +83,7 @@ export type Operation =
 
 export type OperationName = Operation["op"];
 
-export interface Verdict {
+export interface LinearizabilityResult {
   /** "undecided" if time or memory ran out. */
   readonly verdict: "linearizable" | "not linearizable" | "undecided";
   /** Explanation if not linearizable or undecided. Several lines. */

@@ -24,7 +24,7 @@ interface Order {
   size: number;
 }
 
-class Fountain implements AgentInstance {
+class StreamingAgent implements AgentInstance {
   readonly exited = new Promise<null>(() => undefined);
 
   async prompt({ text }: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
@@ -48,7 +48,7 @@ class Fountain implements AgentInstance {
   async kill(): Promise<void> {}
 }
 
-const AGENTS: Readonly<Record<string, () => AgentInstance>> = { fountain: () => new Fountain(), writer: () => new WritingAgent() };
+const AGENTS: Readonly<Record<string, () => AgentInstance>> = { fountain: () => new StreamingAgent(), writer: () => new WritingAgent() };
 
 class BenchCatalogue extends AgentCatalogue {
   constructor() {

@@ -19,7 +19,7 @@ export interface Gateway {
 }
 
 /** Three gateways that are not drained for as long as lasting clients use them. */
-interface Spared {
+interface UndrainedGateways {
   readonly gateways: readonly Gateway[];
   readonly released: PromiseWithResolvers<void>;
   connections: number;
@@ -29,7 +29,7 @@ interface Spared {
 /** Replaces the oldest gateway again and again, as a rolling upgrade does. It is drained at once, with its clients and running turns. */
 export class Replacement {
   readonly #serving: Gateway[];
-  #spared: Spared | null = null;
+  #spared: UndrainedGateways | null = null;
 
   constructor(serving: readonly Gateway[]) {
     this.#serving = [...serving];
@@ -38,7 +38,7 @@ export class Replacement {
   /** See `BalancerOptions.targetsOf`. Lasting clients keep the gateways that served when the first of them came. */
   readonly targetsOf = (client: Socket): string[] | null => {
     if (!isLasting(client.remoteAddress)) return null;
-    const spared: Spared = this.#spared ?? { gateways: [...this.#serving], released: Promise.withResolvers(), connections: 0 };
+    const spared: UndrainedGateways = this.#spared ?? { gateways: [...this.#serving], released: Promise.withResolvers(), connections: 0 };
     this.#spared = spared;
     clearTimeout(spared.timer);
     spared.connections++;

@@ -8,7 +8,7 @@ import { selectChecks } from "../../../conformance/runner/select-checks.ts";
 import type { Spec } from "../../../conformance/spec/spec.ts";
 import { OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
 import { StartedTarget } from "../../../conformance/target/started-target.ts";
-import type { Needs, Target } from "../../../conformance/target/target.ts";
+import type { ServerRequirements, Target } from "../../../conformance/target/target.ts";
 import { toLasting } from "./lasting-clients.ts";
 
 export interface ClusterRun {
@@ -40,7 +40,7 @@ export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> 
   const expected = JSON.parse(await readFile(EXPECTED, "utf8")) as ExpectedFailure[];
   const replace = replacements === undefined ? [] : ["--replace", replacements];
   const takeover = takeoverTime === undefined ? [] : ["--takeover", takeoverTime];
-  const lasting = new WeakSet<Needs>();
+  const lasting = new WeakSet<ServerRequirements>();
   const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...replace, ...takeover], lasting);
   const asLasting = (check: Check): Check => {
     const needs = { ...check.needs };
@@ -73,7 +73,7 @@ export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> 
 }
 
 /** Returns a target whose configuration is in PostgreSQL, except for the checks that stop Concordance. @param lasting needs of lasting clients */
-async function startTarget(gateway: readonly string[], lasting: WeakSet<Needs>): Promise<Target> {
+async function startTarget(gateway: readonly string[], lasting: WeakSet<ServerRequirements>): Promise<Target> {
   const usual = await StartedTarget.start({ gateway, concordance: null });
   const withConcordance = await StartedTarget.start({ gateway, concordance: OWN_CONCORDANCE });
   return {

@@ -8,7 +8,7 @@ import type { NamedSchemas } from "../../../spec/protocol/src/emit/validators.ts
 import { sourceFile, sourceOf } from "./source-file.ts";
 
 export const PLACES = ["path", "query", "header"] as const;
-type Place = (typeof PLACES)[number];
+type ParameterLocation = (typeof PLACES)[number];
 
 /** Returns the type name of an operation: `Sessions.runTurn` → `SessionsRunTurn`. */
 export function operationName(operation: OperationModel): string {
@@ -16,7 +16,7 @@ export function operationName(operation: OperationModel): string {
 }
 
 /** Returns the schema of an operation's parameters in one location; undefined if there are none. */
-export function parameterSchema(operation: OperationModel, place: Place): JsonSchema | undefined {
+export function parameterSchema(operation: OperationModel, place: ParameterLocation): JsonSchema | undefined {
   const parameters = operation.parameters.filter((parameter) => parameter.in === place);
   if (parameters.length === 0) return undefined;
   return {

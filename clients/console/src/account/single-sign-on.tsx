@@ -13,19 +13,19 @@ export interface SsoProvider {
 }
 
 /** Companies that the page can name, and whether there are others. */
-interface Companies {
+interface SsoProviderList {
   readonly providers: readonly SsoProvider[];
   readonly hasOthers: boolean;
 }
 
 /** Offers single sign-on. @param returnTo address of the page to return to, by default this one */
 export function SingleSignOn({ returnTo = location.href }: { readonly returnTo?: string }): JSX.Element | null {
-  const [{ providers, hasOthers }, setCompanies] = useState<Companies>({ providers: [], hasOthers: false });
+  const [{ providers, hasOthers }, setCompanies] = useState<SsoProviderList>({ providers: [], hasOthers: false });
   const [asksAddress, setAsksAddress] = useState(false);
   const { run, isBusy, problem } = useAction();
   useEffect(() => {
     // Without them, people can still sign in here.
-    auth<Companies>("providers").then(setCompanies, () => undefined);
+    auth<SsoProviderList>("providers").then(setCompanies, () => undefined);
   }, []);
   const leave = async (choice: { readonly providerId: string } | { readonly email: string }) => {
     const back = new URL(returnTo);

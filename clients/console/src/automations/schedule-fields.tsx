@@ -6,7 +6,7 @@ import { cronOf, readCron, type SimpleSchedule, WEEKDAYS, type Weekday } from ".
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { OWN_ZONE } from "./trigger-words.ts";
 
-type Way = (typeof text.everyChoices)[number][0];
+type Frequency = (typeof text.everyChoices)[number][0];
 
 const WORKDAYS = WEEKDAYS.slice(0, 5);
 const ZONES = [OWN_ZONE, ...Intl.supportedValuesOf("timeZone").filter((zone) => zone !== OWN_ZONE && zone !== "UTC"), "UTC"];
@@ -23,7 +23,7 @@ export function ScheduleFields({ trigger, onChange }: ScheduleFieldsProps): JSX.
   const [isPattern, setPattern] = useState(schedule === null);
   const way = isPattern || schedule === null ? "cron" : wayOf(schedule);
   const set = (next: SimpleSchedule) => onChange({ ...trigger, cron: cronOf(next) });
-  const choose = (next: Way) => {
+  const choose = (next: Frequency) => {
     setPattern(next === "cron");
     if (next !== "cron") set(scheduleFor(next, schedule));
   };
@@ -102,12 +102,12 @@ export function DaysField({ days, onChange }: { days: readonly Weekday[]; onChan
   );
 }
 
-function wayOf(schedule: SimpleSchedule): Way {
+function wayOf(schedule: SimpleSchedule): Frequency {
   return schedule.every === "week" && schedule.days.join() === WORKDAYS.join() ? "weekdays" : schedule.every;
 }
 
 /** Returns a schedule of another kind, at the same time. */
-function scheduleFor(way: Exclude<Way, "cron">, before: SimpleSchedule | null): SimpleSchedule {
+function scheduleFor(way: Exclude<Frequency, "cron">, before: SimpleSchedule | null): SimpleSchedule {
   const time = before !== null && "time" in before ? before.time : "09:00";
   if (way === "hour") return { every: "hour", minute: 0 };
   if (way === "weekdays") return { every: "week", days: WORKDAYS, time };

@@ -14,12 +14,12 @@ import { FileChip } from "./file-chip.tsx";
 import { sendDraft } from "./send-draft.ts";
 
 /** When a message reaches an agent that works: at once as guidance, or as the next turn. */
-export type Moment = "now" | "next";
+export type DeliveryMode = "now" | "next";
 
 export interface Message {
   readonly text: string;
   readonly attachments: readonly Attachment[];
-  readonly moment: Moment;
+  readonly moment: DeliveryMode;
 }
 
 interface ComposerProps {
@@ -51,7 +51,7 @@ export function Composer({
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const listId = useId();
-  const [moment, setMoment] = useState<Moment>("now");
+  const [moment, setMoment] = useState<DeliveryMode>("now");
   const [active, setActive] = useState(0);
   const isWorking = onStop !== undefined;
   const found = commandsFor(draft.value, commands);
@@ -71,7 +71,7 @@ export function Composer({
   useEffect(() => setActive(0), [found.length]);
 
   // Guidance is text alone.
-  const send = (when: Moment) =>
+  const send = (when: DeliveryMode) =>
     sendDraft(id, (content, attachments) => onSend({ text: content, attachments, moment: attachments.length > 0 ? "next" : when }));
   const choose = ({ name }: AgentCommand) => {
     draft.value = `/${name} `;

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { operationsText } from "../texts/operations.ts";
-import type { Course, Period } from "./metrics.ts";
+import type { MetricSeries, Period } from "./metrics.ts";
 
 const WIDTH = 240;
 const HEIGHT = 48;
@@ -9,7 +9,7 @@ const MARGIN = 3;
 
 interface ChartProps {
   readonly name: string;
-  readonly course: Course;
+  readonly course: MetricSeries;
   /** The time that the line covers. It is the same for all charts of a page. */
   readonly period: Period;
   readonly format: (value: number) => string;

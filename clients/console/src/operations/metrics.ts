@@ -10,8 +10,8 @@ export interface Sample {
   readonly answers: ReadonlyMap<number, number>;
 }
 
-/** A number of the page with its course. */
-export interface Course {
+/** A metric with its recent values. */
+export interface MetricSeries {
   /** Null if there is no value yet. */
   readonly current: number | null;
   readonly points: readonly { readonly at: number; readonly value: number }[];
@@ -53,13 +53,13 @@ export function periodOf(samples: readonly Sample[]): Period {
 }
 
 /** Returns the course of a value that each sample has. Pure. */
-export function courseOf(samples: readonly Sample[], value: (sample: Sample) => number): Course {
+export function courseOf(samples: readonly Sample[], value: (sample: Sample) => number): MetricSeries {
   const points = samples.map((sample) => ({ at: sample.at, value: value(sample) }));
   return { current: points.at(-1)?.value ?? null, points };
 }
 
 /** Returns the events a second between the samples. Pure. */
-export function eventRate(samples: readonly Sample[]): Course {
+export function eventRate(samples: readonly Sample[]): MetricSeries {
   const points = pairs(samples).map(([before, after]) => ({
     at: after.at,
     // After a restart the gateway counts from 0.
@@ -69,7 +69,7 @@ export function eventRate(samples: readonly Sample[]): Course {
 }
 
 /** Returns the time in ms within which 95 % of the answers between two samples were given. Pure. */
-export function answerTime(samples: readonly Sample[]): Course {
+export function answerTime(samples: readonly Sample[]): MetricSeries {
   const points = pairs(samples).flatMap(([before, after]) => {
     const value = quantile(before.answers, after.answers, 0.95);
     return value === null ? [] : [{ at: after.at, value: value * 1000 }];

@@ -1,7 +1,7 @@
 import type { UsageGroup } from "../../../typescript/src/index.ts";
 import { number } from "./format.ts";
 
-type Who = "tenant" | "eachMember";
+type BudgetScope = "tenant" | "eachMember";
 
 /** Texts of the page about usage and credits, which is loaded when it is opened. */
 export const usageText = {
@@ -42,7 +42,7 @@ export const usageText = {
   budgetWhy:
     "Turns that would exceed a limit are rejected until the next day or month (UTC). A warning level only notifies. Only agents with a price count. Empty fields set no limit.",
   budgetUncharged: "Limits apply although turns are not charged.",
-  who: { tenant: "Everybody together", eachMember: "Each member" } satisfies Record<Who, string>,
+  who: { tenant: "Everybody together", eachMember: "Each member" } satisfies Record<BudgetScope, string>,
   fields: {
     day: { soft: "Warn at, a day", hard: "Limit a day" },
     month: { soft: "Warn at, a month", hard: "Limit a month" },

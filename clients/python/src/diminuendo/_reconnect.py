@@ -18,7 +18,7 @@ class Backoff:
     """Limits of the delay between attempts, in seconds."""
 
     min_delay: float = 0.25
-    """Delay before the second attempt. It doubles with each further attempt."""
+    """Delay before the second attempt. It doubles with each further attempt (exponential backoff)."""
     max_delay: float = 30.0
 
 

@@ -3024,7 +3024,7 @@ export class SignInProvidersRest {
   }
 
   /**
-   * Lists the tenant's sign-in providers by name.
+   * Lists the tenant's single sign-on (SSO) providers by name.
    *
    * Requires `tenant:admin`. `GET /api/v1/sign-in-providers`.
    */
@@ -3033,7 +3033,7 @@ export class SignInProvidersRest {
   }
 
   /**
-   * Returns a sign-in provider. Fails with `NOT_FOUND` if it does not exist.
+   * Returns a single sign-on provider. Fails with `NOT_FOUND` if it does not exist.
    *
    * Requires `tenant:admin`. `GET /api/v1/sign-in-providers/{name}`.
    */
@@ -3042,7 +3042,7 @@ export class SignInProvidersRest {
   }
 
   /**
-   * Creates or replaces a sign-in provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
+   * Creates or replaces a single sign-on provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
    * an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
    * `CONFLICT` if people have no accounts at the gateway.
    *
@@ -3053,7 +3053,7 @@ export class SignInProvidersRest {
   }
 
   /**
-   * Deletes a sign-in provider, and ends all sessions that began there.
+   * Deletes a single sign-on provider, and ends all sessions that began there.
    *
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}`.
    */

@@ -2438,13 +2438,13 @@ export interface JournalData {
   /** A role was deleted. */
   "role.deleted": {
   };
-  /** A sign-in provider was created. */
+  /** A single sign-on provider was created. */
   "sign_in_provider.created": {
   };
-  /** A sign-in provider was changed. */
+  /** A single sign-on provider was changed. */
   "sign_in_provider.changed": {
   };
-  /** A sign-in provider was deleted. */
+  /** A single sign-on provider was deleted. */
   "sign_in_provider.deleted": {
   };
   /** A credential was created or replaced. */
@@ -3152,7 +3152,7 @@ export interface NewSessionPullRequest {
   draft?: boolean;
 }
 
-/** Request body for creating or replacing a sign-in provider. */
+/** Request body for creating or replacing a single sign-on provider. */
 export interface NewSignInProvider {
   /** Name on the sign-in page. By default the name of the provider. */
   company?: CompanyName;
@@ -4686,10 +4686,10 @@ export interface SignInProvider {
   redirectUrl: string;
 }
 
-/** Name of a sign-in provider, chosen by the caller. Part of its redirect URL. */
+/** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */
 export type SignInProviderName = string;
 
-/** A page of sign-in providers, by name. */
+/** A page of single sign-on providers, by name. */
 export interface SignInProviderPage {
   /** Items of this page. */
   items: SignInProvider[];

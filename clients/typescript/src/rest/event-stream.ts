@@ -78,7 +78,7 @@ export function followActivity(
   return followStream(transport, route, { input: () => ({ ...input }), compare: () => "next", signal });
 }
 
-interface Following<Item> {
+interface StreamSource<Item> {
   /** Returns the parameters of the next connection. */
   readonly input: () => { readonly sessionId?: string; readonly [name: string]: unknown };
   /** Whether an item is new. After a gap, the stream reconnects. */
@@ -92,7 +92,7 @@ interface Following<Item> {
 export async function* followStream<Item extends { readonly type: string }>(
   transport: RestTransport,
   route: Route,
-  { input, compare, onReached, signal }: Following<Item>,
+  { input, compare, onReached, signal }: StreamSource<Item>,
 ): AsyncGenerator<Item, void, void> {
   let failures = 0;
   const reached = (id: string) => {

@@ -11,7 +11,7 @@ export interface Disconnect {
 
 /** Limits of the delay between attempts, in ms. */
 export interface Backoff {
-  /** Delay before the second attempt. It doubles with each further attempt. */
+  /** Delay before the second attempt. It doubles with each further attempt (exponential backoff). */
   readonly minDelayMs: number;
   readonly maxDelayMs: number;
 }

@@ -18,7 +18,7 @@
 - `AUTH_RATE_LIMITED`: Too many failed authentication attempts from this address. Retry after `retryAfterMs`.
 - `FORBIDDEN`: The caller is not permitted to do this. The caller's role lacks the permission, the user is not a member of the tenant, or
   the origin of the web page is not allowed.
-- `STEP_UP_REQUIRED`: The sign-in is too old for this action, or was made without the second factor that the user has. Sign in again, and repeat the
+- `STEP_UP_REQUIRED`: The sign-in is too old for this action, or skipped the two-factor authentication of the user. Sign in again, and repeat the
   request with the new token. The limit is `stepUpTime`.
 - `RATE_LIMITED`: Too many messages on this connection, or too many requests of the caller. Retry after `retryAfterMs`. The limit for messages per
   `messageWindow` is `messagesPerWindow`, on `/acp` `acpSessionCallsPerWindow`. The operator can limit REST requests; the header

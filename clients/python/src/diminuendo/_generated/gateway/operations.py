@@ -4715,7 +4715,7 @@ class SignInProvidersOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
     ) -> SignInProviderPage:
-        """Lists the tenant's sign-in providers by name.
+        """Lists the tenant's single sign-on (SSO) providers by name.
 
         `GET /api/v1/sign-in-providers`. Requires `tenant:admin`.
 
@@ -4762,7 +4762,7 @@ class SignInProvidersOperations:
         *,
         name: SignInProviderName,
     ) -> Versioned[SignInProvider]:
-        """Returns a sign-in provider. Fails with `NOT_FOUND` if it does not exist.
+        """Returns a single sign-on provider. Fails with `NOT_FOUND` if it does not exist.
 
         `GET /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
         """
@@ -4788,7 +4788,7 @@ class SignInProvidersOperations:
         client_secret: Optional[str] = None,
         role: Optional[RoleName] = None,
     ) -> Versioned[SignInProvider]:
-        """Creates or replaces a sign-in provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
+        """Creates or replaces a single sign-on provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
         an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
         `CONFLICT` if people have no accounts at the gateway.
 
@@ -4841,7 +4841,7 @@ class SignInProvidersOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
     ) -> None:
-        """Deletes a sign-in provider, and ends all sessions that began there.
+        """Deletes a single sign-on provider, and ends all sessions that began there.
 
         `DELETE /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
 

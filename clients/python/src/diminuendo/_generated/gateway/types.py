@@ -4455,7 +4455,7 @@ class NewSessionPullRequest(TypedDict):
 
 
 class NewSignInProvider(TypedDict):
-    """Request body for creating or replacing a sign-in provider."""
+    """Request body for creating or replacing a single sign-on provider."""
 
     company: NotRequired[CompanyName]
     """Name on the sign-in page. By default the name of the provider."""
@@ -5387,7 +5387,7 @@ class SettingsPatch(TypedDict):
 
 
 SignInProviderName: TypeAlias = str
-"""Name of a sign-in provider, chosen by the caller. Part of its redirect URL."""
+"""Name of a single sign-on provider, chosen by the caller. Part of its redirect URL."""
 
 
 class SignInProvider(TypedDict):
@@ -5411,7 +5411,7 @@ class SignInProvider(TypedDict):
 
 
 class SignInProviderPage(TypedDict):
-    """A page of sign-in providers, by name."""
+    """A page of single sign-on providers, by name."""
 
     items: list[SignInProvider]
     """Items of this page."""
