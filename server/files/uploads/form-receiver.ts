@@ -9,7 +9,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { withIdleTimeout } from "../../core/util/idle-timeout.ts";
 import { ContentSummary } from "./content-summary.ts";
 import { cleanFileName, fileNameOf, isWithoutFile } from "./file-name.ts";
-import { boundaryOf, MultipartReader, type Part } from "./multipart-reader.ts";
+import { boundaryOf, type Part, readParts } from "./multipart-reader.ts";
 
 /** Longest time without new data before an upload is given up, in ms. */
 export const PAUSE_MS = 60_000;
@@ -51,14 +51,14 @@ export async function receiveForm(
   pauseMs = PAUSE_MS,
 ): Promise<ReceivedForm> {
   const paused = () => invalidForm(`must not pause for more than ${pauseMs / 1000} s`);
-  const reader = new MultipartReader(withIdleTimeout(body, pauseMs, paused), boundaryOf(contentType));
+  const parts = readParts(withIdleTimeout(body, pauseMs, paused), boundaryOf(contentType));
   const folder = join(layout.incoming, randomUUID());
   const discard = () => rm(folder, { recursive: true, force: true });
   const files: ReceivedFile[] = [];
   let room = limits.totalBytes;
   try {
     await mkdir(folder, { recursive: true });
-    for await (const part of reader.parts()) {
+    for await (const part of parts) {
       const givenName = fileNameOf(part.headers.get("content-disposition") ?? "");
       if (givenName === null) continue;
       if (files.length >= limits.files) throw invalidForm(`must have at most ${limits.files} files`);

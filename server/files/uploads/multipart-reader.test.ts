@@ -1,7 +1,7 @@
 import { buffer } from "node:stream/consumers";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { boundaryOf, MultipartReader } from "./multipart-reader.ts";
+import { boundaryOf, readParts } from "./multipart-reader.ts";
 
 const BOUNDARY = "----x-1";
 
@@ -22,7 +22,7 @@ function encode(parts: readonly { x: string; content: Buffer }[]): Buffer {
 
 async function read(bytes: Buffer, sizes: readonly number[] = [bytes.length]) {
   const parts: { x: string; content: Buffer }[] = [];
-  for await (const { headers, content } of new MultipartReader(pieces(bytes, sizes), BOUNDARY).parts()) {
+  for await (const { headers, content } of readParts(pieces(bytes, sizes), BOUNDARY)) {
     parts.push({ x: headers.get("x") ?? "", content: await buffer(content) });
   }
   return parts;
@@ -51,7 +51,7 @@ test("what is not read of a part is skipped, and text around the parts has no me
     Buffer.from("after"),
   ]);
   const names: (string | undefined)[] = [];
-  for await (const { headers } of new MultipartReader(pieces(bytes, [4]), BOUNDARY).parts()) names.push(headers.get("x"));
+  for await (const { headers } of readParts(pieces(bytes, [4]), BOUNDARY)) names.push(headers.get("x"));
   expect(names).toEqual(["0", "1"]);
 });
 
@@ -59,6 +59,20 @@ test("a form that is cut off anywhere is an error", async () => {
   const bytes = encode([{ x: "a", content: Buffer.from("some text") }]);
   for (let length = 0; length < bytes.length - 2; length++) {
     await expect(read(bytes.subarray(0, length), [7])).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
+  }
+});
+
+test("a part whose headers have no end is an error, and is not skipped", async () => {
+  const bytes = Buffer.concat([Buffer.from(`--${BOUNDARY}\r\nX: a\r\n`), encode([{ x: "b", content: Buffer.from("text") }])]);
+  await expect(read(bytes)).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
+});
+
+test("large parts arrive whole, wherever a piece ends near a delimiter", async () => {
+  const parts = ["a", "b"].map((x) => ({ x, content: Buffer.alloc(70_000, `\r\n--${x}`) }));
+  const bytes = encode(parts);
+  for (let size = 70_000; size < 70_050; size++) {
+    const found = await read(bytes, [size]);
+    expect(found.map(({ content }, index) => parts[index]?.content.equals(content))).toEqual([true, true]);
   }
 });
 

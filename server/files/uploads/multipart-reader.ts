@@ -1,9 +1,10 @@
 import { isUtf8 } from "node:buffer";
+import { setImmediate } from "node:timers/promises";
+import type { Dicer } from "@fastify/busboy";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 
 /** Maximum size of the headers of a part, in bytes. */
 const HEADER_BYTES = 16 * 1024;
-const LINE_END = "\r\n";
 
 /** A part of a form. */
 export interface Part {
@@ -29,85 +30,69 @@ export function boundaryOf(contentType: string | undefined): string {
   });
 }
 
-/** Reads the parts of a form (RFC 7578) from a stream, with little memory. */
-export class MultipartReader {
-  readonly #source: AsyncIterator<Uint8Array>;
-  readonly #delimiter: Buffer;
-  /** Bytes that were received and not read. The first delimiter needs no line end before it, so there is one. */
-  #buffer: Buffer = Buffer.from(LINE_END);
+/** A part of which the parser has seen the start. */
+interface PendingPart {
+  headers?: RawHeaders;
+  readonly pieces: Buffer[];
+  isComplete: boolean;
+}
 
-  constructor(source: AsyncIterable<Uint8Array>, boundary: string) {
-    this.#source = source[Symbol.asyncIterator]();
-    this.#delimiter = Buffer.from(`${LINE_END}--${boundary}`, "latin1");
-  }
+type RawHeaders = Readonly<Record<string, readonly string[]>>;
 
-  /**
-   * Reads all parts.
-   *
-   * @throws GatewayError INVALID_MESSAGE if the form is incomplete or malformed
-   */
-  async *parts(): AsyncGenerator<Part> {
-    for await (const _ of this.#until(this.#delimiter)) {
-      // Text before the first part has no meaning.
-    }
-    while (!(await this.#isEnd())) {
-      const headers = await this.#headers();
-      const content = this.#until(this.#delimiter);
-      yield { headers, content };
-      for await (const _ of content) {
-        // Skip the rest.
-      }
-    }
-    // A request that was not read to its end closes the connection.
-    while (!(await this.#source.next()).done);
-  }
+/**
+ * Reads the parts of a form (RFC 7578), and from the source only as fast as they are consumed. Uses the parser below Busboy, because
+ * Busboy itself hides the headers of a part, and drops parts that it does not understand.
+ *
+ * @throws GatewayError INVALID_MESSAGE if the form is incomplete or malformed
+ */
+export async function* readParts(source: AsyncIterable<Uint8Array>, boundary: string): AsyncGenerator<Part> {
+  const { Dicer } = await import("@fastify/busboy");
+  // The parser cuts headers off at its limit without an error, so its limit is above ours.
+  const parser = new Dicer({ boundary, maxHeaderSize: 2 * HEADER_BYTES } as Dicer.Config);
+  const chunks = source[Symbol.asyncIterator]();
+  const pending: PendingPart[] = [];
+  let isComplete = false;
+  parser.on("finish", () => (isComplete = true));
+  parser.on("part", (stream) => {
+    const part: PendingPart = { pieces: [], isComplete: false };
+    pending.push(part);
+    stream.on("header", (headers) => (part.headers = headers as RawHeaders));
+    stream.on("data", (piece: Buffer) => part.pieces.push(piece)).on("end", () => (part.isComplete = true));
+  });
 
-  /** Reads what follows a delimiter. Returns whether it is the last one. */
-  async #isEnd(): Promise<boolean> {
-    while (this.#buffer.length < 2) await this.#receive();
-    return this.#buffer.toString("latin1", 0, 2) === "--";
-  }
-
-  async #headers(): Promise<Map<string, string>> {
-    let bytes = Buffer.alloc(0);
-    // The line of the delimiter ends here. Two line ends in a row end the headers.
-    for await (const piece of this.#until(Buffer.from(LINE_END + LINE_END))) {
-      bytes = Buffer.concat([bytes, piece]);
-      if (bytes.length > HEADER_BYTES) throw malformed(`must have at most ${HEADER_BYTES} bytes of headers in a part`);
-    }
-    const lines = textOf(bytes).split(LINE_END).slice(1);
-    return new Map(
-      lines.flatMap((line) => {
-        const colon = line.indexOf(":");
-        return colon < 1 ? [] : [[line.slice(0, colon).trim().toLowerCase(), line.slice(colon + 1).trim()] as const];
-      }),
-    );
-  }
-
-  /** Yields the bytes before a mark, and skips the mark. A loop over it can be left, and continued by another one. */
-  #until(mark: Buffer): AsyncIterableIterator<Buffer, undefined> {
-    let isFound = false;
-    const next = async (): Promise<IteratorResult<Buffer, undefined>> => {
-      while (!isFound) {
-        const at = this.#buffer.indexOf(mark);
-        isFound = at >= 0;
-        const length = isFound ? at : Math.max(0, this.#buffer.length - mark.length + 1);
-        const piece = this.#buffer.subarray(0, length);
-        this.#buffer = this.#buffer.subarray(isFound ? at + mark.length : length);
-        if (piece.length > 0) return { done: false, value: piece };
-        if (!isFound) await this.#receive();
-      }
-      return { done: true, value: undefined };
-    };
-    const pieces: AsyncIterableIterator<Buffer, undefined> = { next, [Symbol.asyncIterator]: () => pieces };
-    return pieces;
-  }
-
-  async #receive(): Promise<void> {
-    const { done, value } = await this.#source.next();
+  async function receive(): Promise<void> {
+    const { done, value } = await chunks.next();
     if (done) throw malformed("must end with the boundary; the upload was cut off");
-    this.#buffer = Buffer.concat([this.#buffer, value]);
+    parser.write(value);
+    // By then the parser has emitted all events for this chunk.
+    await setImmediate();
   }
+
+  async function* contentOf(part: PendingPart): AsyncGenerator<Buffer> {
+    while (part.pieces.length > 0 || !part.isComplete) {
+      if (part.pieces.length > 0) yield* part.pieces.splice(0);
+      else await receive();
+    }
+  }
+
+  while (pending.length > 0 || !isComplete) {
+    const [part] = pending;
+    if (part?.headers !== undefined) {
+      yield { headers: decodeHeaders(part.headers), content: contentOf(part) };
+      for await (const _ of contentOf(part));
+      pending.shift();
+    } else if (part?.isComplete) throw malformed("must have an empty line after the headers of a part");
+    else await receive();
+  }
+  // A request that was not read to its end closes the connection.
+  while (!(await chunks.next()).done);
+}
+
+function decodeHeaders(raw: RawHeaders): Map<string, string> {
+  if (Object.entries(raw).flat(2).join("").length > HEADER_BYTES) {
+    throw malformed(`must have at most ${HEADER_BYTES} bytes of headers in a part`);
+  }
+  return new Map(Object.entries(raw).map(([name, values]) => [name.trim(), textOf(Buffer.from(values.at(-1) ?? "", "latin1")).trim()]));
 }
 
 /** Decodes headers: UTF-8, or the code page of old programs. */
