@@ -1,3 +1,4 @@
+import { type DiffLine, diffLines } from "../shared/line-diff.ts";
 import type {
   ContextRestored,
   PermissionRequested,
@@ -9,7 +10,6 @@ import type {
   TurnUsage,
 } from "../typescript/src/index.ts";
 import { type TurnView, titleOf } from "../typescript/src/view/index.ts";
-import { type DiffLine, diffLines } from "./line-diff.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
 
 const TITLE_LENGTH = 200;

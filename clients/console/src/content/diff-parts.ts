@@ -1,4 +1,4 @@
-import { compareLines } from "../../../cli/line-diff.ts";
+import { compareLines } from "../../../shared/line-diff.ts";
 
 /** A line of a diff. */
 export interface NumberedLine {

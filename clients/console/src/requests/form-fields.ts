@@ -1,4 +1,4 @@
-import { type Choice, choicesOf, objectOf, type Schema } from "../../../cli/schema-choices.ts";
+import { type Choice, choicesOf, objectOf, type Schema } from "../../../shared/schema-choices.ts";
 
 /** A field of a question's form. */
 export interface FormField {
