@@ -60,3 +60,9 @@ test("in long texts, too, only the lines that differ count as changed", () => {
     "removed line 4900",
   ]);
 });
+
+test("two edits among lines that all repeat are four changed lines", () => {
+  const before = Array.from({ length: 3000 }, (_, line) => `line ${line % 7}`);
+  const after = before.with(10, "new").with(2990, "newer");
+  expect(compareLines(before.join("\n"), after.join("\n")).filter(({ kind }) => kind !== "same")).toHaveLength(4);
+});

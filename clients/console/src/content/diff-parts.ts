@@ -25,7 +25,7 @@ const CONTEXT = 3;
 /** Fewer lines than this are shown, as the button in their place takes as much room. */
 const FEWEST_HIDDEN = 4;
 
-/** Compares two texts. @param oldText null if there was none. Pure. */
+/** Compares two texts. @param oldText null if there was none. */
 export function diffOf(oldText: string | null, newText: string): Diff {
   let last = 0;
   const lines = compareLines(oldText, newText).map(({ kind, text }) => ({
