@@ -1,0 +1,34 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { checkedTerms, findPhrases, STYLE_GUIDE } from "./check-terms.ts";
+
+const terms = checkedTerms(readFileSync(new URL(`../${STYLE_GUIDE}`, import.meta.url), "utf8"));
+
+test.each([
+  ['twoFactor: "Codes from an app",', "Codes from an app", "two-factor authentication"],
+  ["/** Starts the agent anew. */", "anew", "again"],
+  ["/**\n * Deletes it for\n * good.\n */", "for good", "permanently"],
+  ["// The turn goes\n  // on.", "goes on", "continue"],
+  ["const MOST_BYTES = 1;", "MOST_BYTES", "`MAX_…`"],
+])("%j is reported", (text, phrase, standard) => {
+  expect(findPhrases(text, terms)).toMatchObject([{ phrase, standard }]);
+});
+
+test.each([
+  "The turn goes online.",
+  "email domain",
+  "traces/watch/anew.ndjson",
+  "most_recent, ALMOST_FULL",
+  // A word of the table that is not checked.
+  "connection refused",
+])("%j is not reported", (text) => {
+  expect(findPhrases(text, terms)).toEqual([]);
+});
+
+test("findings are in the order of their lines, counted from 1", () => {
+  expect(findPhrases("anew\n\nprocessor time", terms).map(({ line }) => line)).toEqual([1, 3]);
+});
+
+test("a style guide without the table is an error, so that the check cannot pass by accident", () => {
+  expect(() => checkedTerms("## Terms\n\n| use | not |\n| --- | --- |\n| a | b |\n")).toThrow("Checked terms");
+});
