@@ -1,6 +1,6 @@
 /*
- * Takes the screenshots of the web console in `docs/`, with its own gateway. Run `node scripts/console-screenshots.ts`, and look at each
- * screenshot. The font is that of the system; Debian's package fonts-inter has the one of the present screenshots.
+ * Takes the screenshots of the web console in `docs/images/`, with its own gateway. Run `node scripts/console-screenshots.ts`, and look
+ * at each. The font is that of the system; Debian's package fonts-inter has the one of the present screenshots.
  */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,7 @@ import { startBrowser } from "./bench/browser.ts";
 import { startGateway } from "./bench/gateway-process.ts";
 import { inTemporaryFolder } from "./bench/processes.ts";
 
-const DOCS = fileURLToPath(new URL("../docs", import.meta.url));
+const IMAGES = fileURLToPath(new URL("../docs/images", import.meta.url));
 const FONT = ":root { --sans: Inter, system-ui, sans-serif }";
 const DESK: BrowserContextOptions = { viewport: { width: 1280, height: 760 } };
 const PHONE: BrowserContextOptions = {
@@ -42,7 +42,7 @@ await inTemporaryFolder(async (dataDir) => {
     await page.addStyleTag({ content: FONT });
     await isReady(page);
     await page.waitForLoadState("networkidle");
-    await page.screenshot({ path: join(DOCS, `${name}.png`), animations: "disabled" });
+    await page.screenshot({ path: join(IMAGES, `${name}.png`), animations: "disabled" });
   };
   try {
     const client = new DiminuendoClient({ url });
