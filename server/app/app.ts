@@ -38,7 +38,7 @@ export interface App {
   /**
    * Shuts down gracefully: notifies clients, ends turns, and flushes the event log.
    *
-   * @param isHandedOver another gateway follows: turns whose agents outlive this one go on
+   * @param isHandedOver another gateway follows: turns whose agents outlive this one continue
    */
   close(reason: string, isHandedOver?: boolean): Promise<void>;
 }

@@ -107,7 +107,7 @@ test("sessions that waited when the gateway was killed are reported first after 
     pendingRequests: [],
     failure: { turnId, code: "GATEWAY_RESTARTED" },
   });
-  await after.request({ type: "run_turn", sessionId, text: "go on" }, "ack");
+  await after.request({ type: "run_turn", sessionId, text: "continue" }, "ack");
   const { pendingRequests, failure } = await activityOf(after, sessionId, (event) => event.session.status === "waiting");
   expect([pendingRequests.length, failure]).toEqual([1, undefined]);
 });

@@ -41,7 +41,7 @@ const conversation = (story: string) => [
   { role: "assistant", content: "Hello" },
   { role: "user", content: "Tell a story" },
   { role: "assistant", content: story },
-  { role: "user", content: "Go on" },
+  { role: "user", content: "Continue" },
 ];
 
 test("after kill -9 of the gateway, the same answer of the model continues, without another request", async () => {
@@ -50,13 +50,13 @@ test("after kill -9 of the gateway, the same answer of the model continues, with
   expect(messages()).toHaveLength(2);
   end();
   expect(await client.next("turn_complete")).toMatchObject({ finalText: "Once upon a time" });
-  expect(await client.runTurn(sessionId, "Go on")).toMatchObject({ finalText: "Hello" });
+  expect(await client.runTurn(sessionId, "Continue")).toMatchObject({ finalText: "Hello" });
   expect(messages().slice(2)).toEqual([conversation("Once upon a time")]);
 });
 
 test("the request after a turn that ended with its gateway holds the whole conversation", async () => {
   const { client, sessionId, status, messages } = await killedDuringStory(false);
   expect(status).toBe("inactive");
-  expect(await client.runTurn(sessionId, "Go on")).toMatchObject({ finalText: "Hello" });
+  expect(await client.runTurn(sessionId, "Continue")).toMatchObject({ finalText: "Hello" });
   expect(messages().slice(2)).toEqual([conversation("Once upon")]);
 });

@@ -69,10 +69,10 @@ test("guidance reaches the model within the turn", async () => {
   const { client, sessionId } = await stage(endpoint.url);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Count" }, "ack");
   await client.next("text_delta");
-  await client.request({ type: "steer", sessionId, content: "Go on" }, "ack");
+  await client.request({ type: "steer", sessionId, content: "Continue" }, "ack");
   steered.resolve();
   expect(await client.turnEnd(turnId)).toMatchObject({ finalText: "One. Two." });
-  expect(endpoint.requests[1]?.body.messages.at(-1)).toEqual({ role: "user", content: "Go on" });
+  expect(endpoint.requests[1]?.body.messages.at(-1)).toEqual({ role: "user", content: "Continue" });
 });
 
 test("80 turns that fail or are stopped leave no unhandled rejection, and no trace of the key", async () => {

@@ -146,7 +146,7 @@ async function changesAcross(fault: Fault): Promise<number[]> {
   await fault.begin(victim);
   // Started only now, so that a busy machine causes no earlier takeover.
   const next = await cluster.start({ catalogue: new AgentCatalogue(AGENTS) });
-  await Promise.all(sessionIds.map((id) => continueOn(next, id, "go on").then(() => writers(cluster, id, 4))));
+  await Promise.all(sessionIds.map((id) => continueOn(next, id, "continue").then(() => writers(cluster, id, 4))));
   await fault.end?.(victim);
   await untilAll(pids, "ended");
   const ticks = await Promise.all(sessionIds.map((id) => ticksOf(cluster, id)));

@@ -102,7 +102,7 @@ test("the limit of a workflow counts what an agent spends on another gateway", a
   const { owner, worker } = await startTwoGateways({ catalogue: agents.catalogue, config: { creditGrants: "tenant" } });
   await ask(worker, "POST", "/billing/grants", { amount: "100" });
   const steps = [
-    { type: "approval", name: "decide", question: "Go on?" },
+    { type: "approval", name: "decide", question: "Continue?" },
     { type: "agent", name: "work", prompt: "work" },
   ];
   const { id } = await ask<Automation>(worker, "POST", "/automations", { name: "Dear", agentType: "scripted", maxCost: "2", steps });
@@ -123,7 +123,7 @@ test("a decision at one gateway wakes the workflow on another, and each planned 
   const { cluster, owner, worker } = await startTwoGateways({ catalogue: agents.catalogue });
   const steps = [
     { type: "agent", name: "slow", prompt: "slow" },
-    { type: "approval", name: "decide", question: "Go on?", after: [] },
+    { type: "approval", name: "decide", question: "Continue?", after: [] },
     { type: "agent", name: "next", prompt: "next", after: ["decide"] },
   ];
   const { id } = await ask<Automation>(worker, "POST", "/automations", { name: "Steps", agentType: "scripted", steps });

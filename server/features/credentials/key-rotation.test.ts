@@ -36,10 +36,10 @@ class Secrets {
     [...this.stored].map(([name, sealed]) => ({
       owner: { tenantId, name },
       sealed,
-      replace: async (anew) => {
+      replace: async (resealed) => {
         await this.meanwhile(name);
         if (this.stored.get(name) !== sealed) return false;
-        this.stored.set(name, anew);
+        this.stored.set(name, resealed);
         return true;
       },
     }));

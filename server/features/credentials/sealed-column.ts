@@ -31,9 +31,9 @@ export function sealedColumn(storage: Pick<Storage, "query" | "transact">, { tab
     return rows.map(({ name, sealed }) => ({
       owner: { tenantId, name: `${path}/${name}` },
       sealed,
-      replace: async (anew) => {
+      replace: async (resealed) => {
         const sql = `UPDATE ${table} SET ${column} = ? WHERE ${names} = ? AND ${column} = ?`;
-        const [changes] = await storage.transact(registry, [{ sql, params: [anew, name, sealed] }]);
+        const [changes] = await storage.transact(registry, [{ sql, params: [resealed, name, sealed] }]);
         return changes === 1;
       },
     }));

@@ -110,6 +110,6 @@ test("300 who come back at once open no connection of their own that stays, and 
   expect(await connections()).toBe(before);
   await until("all of it is told", () => callers.every(({ updates }) => updates.length === 3));
   await service.set({ scope: "tenant", key: "k", value: 6 }, writer);
-  await until("it goes on", () => callers.every(({ updates }) => updates.length === 4));
+  await until("it continues", () => callers.every(({ updates }) => updates.length === 4));
   for (const { updates } of callers) expect(updates.map(({ version }) => version)).toEqual([3, 4, 5, 6]);
 });

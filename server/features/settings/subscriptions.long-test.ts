@@ -148,7 +148,7 @@ test("subscribing again changes nothing, and with `since` starts over; calls of 
   await until("it is told", () => caller.updates.length === 1);
   await service.subscribe({ ...USER, since: 0 }, caller);
   await service.set({ ...USER, key: "k", value: 2 }, caller);
-  await until("it is told anew", () => caller.updates.length === 3);
+  await until("it is notified again", () => caller.updates.length === 3);
   expect(versionsOf(caller, "k")).toEqual([1, 1, 2]);
 });
 
@@ -223,6 +223,6 @@ test("a store that comes back with less than it had is reported as it is: what d
   ]);
   expect(await service.get({ ...USER, key: "changed" }, caller)).toEqual({ value: 3, version: 2 });
   await other.set({ ...USER, key: "changed", value: 4 }, caller);
-  await until("it goes on", () => caller.updates.length === 3);
+  await until("it continues", () => caller.updates.length === 3);
   expect(caller.updates.at(-1)).toMatchObject({ value: 4, version: 3 });
 });

@@ -84,7 +84,7 @@ export class IdentityDatabase {
     return (await this.store.query("SELECT 1 FROM unaccepted_address WHERE user_id = ?", userId)).length === 0;
   }
 
-  /** Takes back that a sign-in has failed. */
+  /** Removes the record of a failed sign-in. */
   async forgive(email: string): Promise<void> {
     await this.store.transact(
       [statement("DELETE FROM failure WHERE rowid = (SELECT max(rowid) FROM failure WHERE email = ?)", email)],

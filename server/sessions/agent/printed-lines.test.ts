@@ -21,8 +21,8 @@ test.each([
   ["too few cells for them", "進\r1", START, "進\r1"],
   ["a bar of blocks", "█░░\r██░\r███", START, "███"],
   ["colours of a bar", `${RED}10%${PLAIN}\r${GREEN}20%${PLAIN}`, START, `${GREEN}20%${PLAIN}`],
-  ["a colour that goes on", `${RED}10%\r20%`, START, `${RED}20%`],
-  ["a colour that was changed and goes on", `${RED}10%${GREEN}\r20%${PLAIN}`, START, `${RED}${GREEN}20%${PLAIN}`],
+  ["a colour that continues", `${RED}10%\r20%`, START, `${RED}20%`],
+  ["a colour that was changed and continues", `${RED}10%${GREEN}\r20%${PLAIN}`, START, `${RED}${GREEN}20%${PLAIN}`],
   ["anything that moves the cursor elsewhere", "one\r\u001b[1Atwo\rfour", START, "one\r\u001b[1Atwo\rfour"],
 ])("removeOverwritten: %s", (_name, text, cursor, shown) => {
   expect(removeOverwritten(text, cursor).text).toBe(shown);

@@ -128,7 +128,7 @@ test("every endpoint answers with its status, its headers, and a body of its typ
   const newAutomation = { name: "Review", agentType: "scripted", prompt: "go", triggers: [{ type: "webhook", scheme: "none" }] };
   const automated = await gateway.request("POST", "/api/v1/automations", { token, body: newAutomation });
   const { id: automationId } = (await automated.json()) as { id: string };
-  const steps = [{ type: "approval", name: "decide", question: "Go on?" }];
+  const steps = [{ type: "approval", name: "decide", question: "Continue?" }];
   const workflow = await gateway.request("POST", "/api/v1/automations", { token, body: { name: "Decide", steps } });
   const waitingRun = await gateway.request("POST", `/api/v1/automations/${((await workflow.json()) as { id: string }).id}/run`, { token });
   const { id: waitingRunId } = (await waitingRun.json()) as { id: string };

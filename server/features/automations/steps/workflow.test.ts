@@ -4,7 +4,7 @@ import type { ScriptedTurn } from "../../../agents/testing/scripted-agents.ts";
 import { AUTOMATIONS, AutomatedGateway, RUNS } from "../testing/automated-gateway.ts";
 
 const agent = (name: string, more: object = {}): AutomationStep => ({ type: "agent", name, prompt: name, ...more });
-const approval = (name: string, more: object = {}): AutomationStep => ({ type: "approval", name, question: "Go on?", ...more });
+const approval = (name: string, more: object = {}): AutomationStep => ({ type: "approval", name, question: "Continue?", ...more });
 
 function say(turn: ScriptedTurn, text: string): void {
   turn.output.text(text);

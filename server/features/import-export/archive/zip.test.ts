@@ -50,7 +50,7 @@ test("entries of several pieces, of any compressibility, are read back by the re
   const pieces = { empty: [], "größe/🙂": [Buffer.from("text")], zeros: Array(9).fill(zeros), mixed: [randomBytes(PIECE_BYTES), zeros] };
   const archive = await written((zip) => {
     const { mark } = zip;
-    zip.add("taken back", Array(5).fill(randomBytes(PIECE_BYTES)));
+    zip.add("withdrawn", Array(5).fill(randomBytes(PIECE_BYTES)));
     zip.rollBack(mark);
     for (const [name, content] of Object.entries(pieces)) zip.add(name, content);
   });

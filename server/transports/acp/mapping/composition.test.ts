@@ -140,13 +140,13 @@ test.each([
   [false, "tool_error"],
 ])("a permission for nothing in particular is asked for a tool call of its own, which ends when it is resolved (%s)", (approved, end) => {
   const log = logOf(
-    { type: "permission_requested", requestId: "p", title: "Go on?", options: [] },
+    { type: "permission_requested", requestId: "p", title: "Continue?", options: [] },
     { type: "approval_resolved", requestId: "p", approved, userId: "ada" },
   );
   const toolCallId = `${TURN_ID}:permission:p`;
   expect(heard(log)).toMatchObject([
-    { type: "tool_call_start", toolCallId, title: "Go on?" },
-    { type: "permission", toolCallId, title: "Go on?" },
+    { type: "tool_call_start", toolCallId, title: "Continue?" },
+    { type: "permission", toolCallId, title: "Continue?" },
     { type: "tool_call", toolCallId },
     { type: end, toolCallId },
   ]);

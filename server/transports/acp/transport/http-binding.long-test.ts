@@ -136,7 +136,7 @@ describe("messages", () => {
     await client.sendFor(sessionId, prompt("Hello"));
     const turn = await agents.next();
     const options = [{ optionId: "yes", name: "Yes", kind: "allow_once" as const }];
-    const answer = turn.output.requestPermission({ title: "Go on?", options });
+    const answer = turn.output.requestPermission({ title: "Continue?", options });
     const { data } = await session.next("message", ({ data: { method } }) => method === "session/request_permission");
     const result = { outcome: { outcome: "selected", optionId: "yes" } };
     const response = await client.send({ id: data["id"], result }, { "acp-session-id": sessionId });
