@@ -1,11 +1,9 @@
 import { execFileSync } from "node:child_process";
-import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { UsageError } from "./arguments.ts";
 import { CommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
-import { EXIT_MEANINGS } from "./exit-codes.ts";
 import { helpHint, helpOf, helpOfAll } from "./help.ts";
 
 const ID = "126cc517-ba80-4473-b59d-b0de11420f13";
@@ -86,12 +84,4 @@ test("the example of each command is a valid command line of it", async () => {
     // Concordance parses its own arguments.
     if (name !== "concordance") expect(read(name, ...words)).not.toBeNull();
   }
-});
-
-test("the tables of the manual list all commands and exit codes", async () => {
-  const page = await readFile(new URL("../../docs/guides/command-line.md", import.meta.url), "utf8");
-  const commands = new Set(COMMANDS.map(({ name }) => name.replace(/ .*/, "")));
-  const rows = [...page.matchAll(/^\| `(.*?)` \| (.*) \|$/gm)].map(([, first = "", second = ""]) => [first, second]);
-  expect(rows.slice(0, commands.size).map(([name]) => name)).toEqual([...commands]);
-  expect(rows.slice(commands.size)).toEqual(EXIT_MEANINGS.map(([code, meaning]) => [String(code), meaning]));
 });

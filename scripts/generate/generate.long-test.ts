@@ -92,6 +92,15 @@ test("generated files that differ, are missing or are left over are reported, an
   expect(await contents(copy.root)).toEqual(before);
 });
 
+test("pages of the manual that are behind their definitions are reported", async () => {
+  const restore = [
+    await change("server/core/config/variable-definitions.ts", (text) => text.replace('"8080"', '"8081"')),
+    await change("docs/reference/commands.md", (text) => `${text}\nA remark.\n`),
+  ];
+  expect(await reportedDifferences()).toEqual(["differs: docs/reference/commands.md", "differs: docs/reference/variables.md"]);
+  for (const undo of restore) await undo();
+});
+
 test("a spec that is ahead of its generated files is reported, and so are the examples that documents show", async () => {
   const phrase = "A conversation with one agent";
   const documents = ["generated/openrpc/concordance-stream.json", "generated/openrpc/gateway-acp.json"];

@@ -44,7 +44,8 @@ const IRRELEVANT = /[.-]test\.|\/test\/|\.md$|^spec\/protocol\/(dist|node_module
 
 const files = await generate();
 if (process.argv.includes("--check")) {
-  const found = await differences(ROOT, files);
+  let found = await differences(ROOT, files);
+  if (found.length === 0) found = await differences(ROOT, await withManual(files));
   for (const difference of found) console.error(difference);
   if (found.length > 0) {
     console.error("\nThe generated files do not match the spec. Run: npm run generate");
@@ -53,8 +54,14 @@ if (process.argv.includes("--check")) {
     console.log(`${files.size} generated files match the spec.`);
   }
 } else {
-  const written = await writeFiles(ROOT, files);
+  const written = (await writeFiles(ROOT, files)) + (await writeFiles(ROOT, await withManual(files)));
   console.log(`${files.size} files generated, ${written} changed.`);
+}
+
+/** Adds the generated pages of the manual. They come from code that may import generated files, so those have to be current first. */
+async function withManual(generated: Map<string, string>): Promise<Map<string, string>> {
+  const { emitManual } = await import("./manual.ts");
+  return new Map([...generated, ...emitManual(JSON.parse(generated.get("generated/protocol.json") ?? "") as ProtocolDocument)]);
 }
 
 /** Generates all files. Returns their contents by path relative to the repository. */

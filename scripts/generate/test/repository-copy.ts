@@ -7,6 +7,17 @@ import { type Outcome, run } from "../../../spec/protocol/test/run.ts";
 /** Folder of the repository. */
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 
+const COPIED = [
+  "package.json",
+  "tsconfig.json",
+  "spec",
+  "scripts",
+  "clients",
+  "generated",
+  "docs/reference",
+  "server/core/config/variable-definitions.ts",
+];
+
 /** A temporary copy of the generator's input and output, which a test can change. */
 export class RepositoryCopy implements AsyncDisposable {
   readonly root: string;
@@ -18,7 +29,7 @@ export class RepositoryCopy implements AsyncDisposable {
   /** @param others further files and folders to copy */
   static async make(...others: string[]): Promise<RepositoryCopy> {
     const copy = new RepositoryCopy(await mkdtemp(join(tmpdir(), "generate-")));
-    for (const path of ["package.json", "tsconfig.json", "spec", "scripts", "clients", "generated", ...others]) {
+    for (const path of [...COPIED, ...others]) {
       await cp(join(ROOT, path), copy.path(path), { recursive: true, filter: isNeeded });
     }
     await symlink(join(ROOT, "node_modules"), copy.path("node_modules"));

@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import { type Env, httpUrl, list } from "./variables.ts";
+import { type Env, httpUrl, list, type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of an issuer's tokens. */
 export interface IssuerConfig {
@@ -53,7 +53,7 @@ const ISSUER_VARIABLES = [
 ] as const;
 
 /** Reads `AUTH_*` and `JWKS_URL`. Appends invalid values to `problems`. */
-export function readAuthentication(env: Env, problems: string[]): AuthenticationConfig {
+export function readAuthentication(env: Variables, problems: string[]): AuthenticationConfig {
   const [first, ...others] = (env["AUTH_URL"] ?? "").split(NEXT_ISSUER);
   const authUrl = httpUrl({ AUTH_URL: first }, "AUTH_URL", problems);
   const isOnlyOne = others.length === 0;
@@ -65,7 +65,7 @@ export function readAuthentication(env: Env, problems: string[]): Authentication
 }
 
 /** @param bound the issuer, for the error message, if its tenants have to be configured; null if it may authenticate users of all */
-function readIssuer(env: Env, problems: string[], bound: string | null): IssuerConfig {
+function readIssuer(env: Variables, problems: string[], bound: string | null): IssuerConfig {
   const authTenant = env["AUTH_TENANT"] || null;
   const tenants = list(env, "AUTH_TENANTS");
   if (authTenant !== null && !TENANT_ID.test(authTenant)) problems.push(`AUTH_TENANT: must be ${TENANT_RULE}.`);
@@ -85,17 +85,17 @@ function readIssuer(env: Env, problems: string[], bound: string | null): IssuerC
   return {
     jwksUrl: httpUrl(env, "JWKS_URL", problems),
     authAudience: audience(env),
-    authTenantClaim: env["AUTH_TENANT_CLAIM"] || "tenant_id",
-    authEmailClaim: env["AUTH_EMAIL_CLAIM"] || "email",
+    authTenantClaim: valueOrDefault(env, "AUTH_TENANT_CLAIM"),
+    authEmailClaim: valueOrDefault(env, "AUTH_EMAIL_CLAIM"),
     authTenant,
     authTenants: isForAny || tenants.length === 0 ? "*" : tenants,
     authClientId: env["AUTH_CLIENT_ID"] || null,
-    authScope: env["AUTH_SCOPE"] || "openid profile email",
+    authScope: valueOrDefault(env, "AUTH_SCOPE"),
   };
 }
 
 /** @param first URL of the first issuer */
-function readNamedIssuers(env: Env, entries: readonly string[], first: string | null, problems: string[]): NamedIssuer[] {
+function readNamedIssuers(env: Variables, entries: readonly string[], first: string | null, problems: string[]): NamedIssuer[] {
   const names = new Set<string>();
   const urls = new Set([withoutSlash(first ?? "")]);
   return entries.flatMap((entry) => {
@@ -113,7 +113,7 @@ function readNamedIssuers(env: Env, entries: readonly string[], first: string | 
     names.add(suffix);
     urls.add(withoutSlash(authUrl));
     const own: string[] = [];
-    const variables = Object.fromEntries(ISSUER_VARIABLES.map((variable) => [variable, env[`${variable}_${suffix}`]]));
+    const variables = Object.fromEntries(ISSUER_VARIABLES.map((variable) => [variable, (env as Env)[`${variable}_${suffix}`]]));
     const issuer = readIssuer(variables, own, `the issuer ${authUrl}`);
     if (issuer.authAudience === null)
       own.push(
@@ -125,7 +125,7 @@ function readNamedIssuers(env: Env, entries: readonly string[], first: string | 
 }
 
 /** Reads a comma-separated list of audiences. Also accepts the whole text as an audience, as one may contain a comma. */
-function audience(env: Env): IssuerConfig["authAudience"] {
+function audience(env: Variables): IssuerConfig["authAudience"] {
   const text = env["AUTH_AUDIENCE"];
   if (!text) return null;
   return text.trim() === "*" ? "*" : [...new Set([text, ...list(env, "AUTH_AUDIENCE")])];

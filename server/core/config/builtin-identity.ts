@@ -1,6 +1,6 @@
 import type { EmailConfig } from "./email.ts";
 import { readNetworks } from "./private-networks.ts";
-import { type Env, oneOf } from "./variables.ts";
+import { oneOf, type Variables } from "./variables.ts";
 
 /** Configuration of the gateway's own identity provider. */
 export interface BuiltinIdentityConfig {
@@ -27,7 +27,7 @@ const IP_ADDRESS = /^(\d{1,3}(\.\d{1,3}){3}|\[.*\])$/;
 
 /** Reads `IDENTITY`, `SIGN_UP` and `SIGN_IN_PROVIDER_NETWORKS`. Returns null if the gateway is no identity provider. */
 export function readBuiltinIdentity(
-  env: Env,
+  env: Variables,
   { devMode, authUrl, mail }: BuiltinIdentityContext,
   problems: string[],
 ): BuiltinIdentityConfig | null {

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { withPasswordFile } from "../util/password-file.ts";
-import type { Env } from "./variables.ts";
+import type { VariableName } from "./variable-definitions.ts";
+import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of a gateway that is one of several. */
 export interface ClusterConfig {
@@ -18,15 +19,19 @@ export interface ClusterConfig {
   readonly takeoverMs: number;
 }
 
-const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"];
+const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"] as const;
 /** Default of `PEER_KEY` in dev mode. */
 export const DEV_KEY = "dev";
 const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
 const SHORTEST_KEY = 32;
-const TAKEOVER_MS = { least: 1000, initial: 6000, most: 3_600_000 };
+const TAKEOVER_MS = { least: 1000, most: 3_600_000 };
 
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
-export function readCluster(env: Env, { devMode, host }: { devMode: boolean; host: string }, problems: string[]): ClusterConfig | null {
+export function readCluster(
+  env: Variables,
+  { devMode, host }: { devMode: boolean; host: string },
+  problems: string[],
+): ClusterConfig | null {
   const ofValues: string[] = [];
   const values = VARIABLES.map((name) => plain(env, name, ofValues));
   const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
@@ -47,13 +52,13 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
   if (devMode && peerHost !== host && peerKey.length < SHORTEST_KEY) {
     problems.push(`PEER_HOST: requires a PEER_KEY of at least ${SHORTEST_KEY} characters, also in dev mode.`);
   }
-  const peerPort = wholeNumber(PEER_PORT || "0");
+  const peerPort = wholeNumber(valueOrDefault({ PEER_PORT }, "PEER_PORT"));
   if (!(peerPort <= 65535)) problems.push("PEER_PORT: must be a number from 0 to 65535; 0 selects a free port.");
   if (PEER_URL && !(/^http:\/\/[^/?#@]+\/?$/i.test(PEER_URL) && URL.canParse(PEER_URL))) {
     problems.push("PEER_URL: must be an http URL without a path, like http://10.0.0.7:8081.");
   }
   if (PEER_URL && peerPort === 0 && !devMode) problems.push("PEER_PORT: must be set together with PEER_URL, to the port that it leads to.");
-  const takeoverMs = TAKEOVER_TIME ? wholeNumber(TAKEOVER_TIME) : TAKEOVER_MS.initial;
+  const takeoverMs = wholeNumber(valueOrDefault({ TAKEOVER_TIME }, "TAKEOVER_TIME"));
   if (!(takeoverMs >= TAKEOVER_MS.least && takeoverMs <= TAKEOVER_MS.most)) {
     problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
   }
@@ -63,7 +68,7 @@ export function readCluster(env: Env, { devMode, host }: { devMode: boolean; hos
 }
 
 /** Reads a variable without the blanks around it. Rejects quotes and comments, which `docker run --env-file` and `kubectl` pass on. */
-function plain(env: Env, name: string, problems: string[]): string {
+function plain(env: Variables, name: VariableName, problems: string[]): string {
   const [text = "", comment] = (env[name] ?? "").trim().split(/\s+#/);
   if (comment !== undefined) problems.push(`${name}: must not be followed by a comment. Put that on a line of its own.`);
   if (!/^(["']).*\1$/.test(text)) return text;

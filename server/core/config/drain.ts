@@ -1,4 +1,5 @@
-import type { Env } from "./variables.ts";
+import type { VariableName } from "./variable-definitions.ts";
+import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Times of a drain, in ms. */
 export interface DrainConfig {
@@ -10,11 +11,11 @@ export interface DrainConfig {
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-export function readDrain(env: Env, problems: string[]): DrainConfig {
-  const time = (name: string, fallback: number) => {
-    const text = env[name] || String(fallback);
+export function readDrain(env: Variables, problems: string[]): DrainConfig {
+  const time = (name: VariableName) => {
+    const text = valueOrDefault(env, name);
     if (!/^\d+$/.test(text) || Number(text) > DAY_MS) problems.push(`${name}: must be a number of milliseconds from 0 to ${DAY_MS}.`);
     return Number(text);
   };
-  return { drainTime: time("DRAIN_TIME", 600_000), drainDelay: time("DRAIN_DELAY", 3000) };
+  return { drainTime: time("DRAIN_TIME"), drainDelay: time("DRAIN_DELAY") };
 }

@@ -1,4 +1,4 @@
-import type { Env } from "./variables.ts";
+import type { Variables } from "./variables.ts";
 
 /** The mail server by which the gateway sends email. */
 export interface EmailConfig {
@@ -8,7 +8,7 @@ export interface EmailConfig {
 }
 
 /** Reads `SMTP_URL` and `MAIL_FROM`. Returns null if the gateway sends no email. */
-export function readEmailConfig(env: Env, problems: string[]): EmailConfig | null {
+export function readEmailConfig(env: Variables, problems: string[]): EmailConfig | null {
   const { SMTP_URL: smtpUrl, PUBLIC_URL: publicUrl = "", MAIL_FROM: from } = env;
   if (!smtpUrl) return null;
   if (!URL.canParse(smtpUrl) || !/^smtps?:$/.test(new URL(smtpUrl).protocol)) {

@@ -1,4 +1,4 @@
-import { type Env, httpUrl } from "./variables.ts";
+import { httpUrl, type Variables } from "./variables.ts";
 
 /** A model that turns texts into vectors. */
 export interface EmbeddingConfig {
@@ -10,7 +10,7 @@ export interface EmbeddingConfig {
 }
 
 /** Reads `EMBEDDING_URL`, `EMBEDDING_MODEL` and `EMBEDDING_API_KEY`. Returns null if there is no model. */
-export function readEmbedding(env: Env, problems: string[]): EmbeddingConfig | null {
+export function readEmbedding(env: Variables, problems: string[]): EmbeddingConfig | null {
   const url = httpUrl(env, "EMBEDDING_URL", problems);
   const model = env["EMBEDDING_MODEL"] || null;
   const apiKey = env["EMBEDDING_API_KEY"] || null;

@@ -1,4 +1,4 @@
-import { type Env, list } from "./variables.ts";
+import { list, type Variables } from "./variables.ts";
 
 /** A key that encrypts secrets before they are stored. */
 export interface EncryptionKeyConfig {
@@ -12,7 +12,7 @@ const KEY_BYTES = 32;
 const KEY = /^([A-Za-z0-9][A-Za-z0-9._-]{0,63}):([A-Za-z0-9+/_-]+=?)$/;
 
 /** Reads `ENCRYPTION_KEYS`. The problems never contain a key. */
-export function readEncryptionKeys(env: Env, problems: string[]): readonly EncryptionKeyConfig[] {
+export function readEncryptionKeys(env: Variables, problems: string[]): readonly EncryptionKeyConfig[] {
   const keys = list(env, "ENCRYPTION_KEYS").map((text): EncryptionKeyConfig => {
     const [, id = "", value = ""] = KEY.exec(text) ?? [];
     return { id, value };

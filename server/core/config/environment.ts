@@ -12,7 +12,7 @@ import { readNetworks } from "./private-networks.ts";
 import { type RateLimitConfig, readRateLimits } from "./rate-limits.ts";
 import { readStore, type StoreConfig } from "./store.ts";
 import { readTelemetry, type TelemetryConfig } from "./telemetry.ts";
-import { type Env, flag, oneOf } from "./variables.ts";
+import { type Env, flag, oneOf, type Variables, valueOrDefault } from "./variables.ts";
 
 /** Gateway configuration, read from environment variables. */
 export interface Config
@@ -65,13 +65,13 @@ export class ConfigError extends Error {
  * @throws ConfigError with all problems
  */
 export function readConfig(variables: Env): Config {
-  const env = withoutLineEnds(variables);
+  const env: Variables = withoutLineEnds(variables);
   const problems: string[] = [];
   const production = env["NODE_ENV"] === "production";
   const devMode = flag(env, "DEV_MODE", !production, problems);
   if (devMode && production) problems.push("DEV_MODE: must not be true in production. Remove it, or set NODE_ENV to something else.");
   const config: Omit<Config, "cluster"> = {
-    dataDir: env["DATA_DIR"] || "./data",
+    dataDir: valueOrDefault(env, "DATA_DIR"),
     devMode,
     agentsFile: env["AGENTS_FILE"] || null,
     roomsFile: env["ROOMS_FILE"] || null,

@@ -3,7 +3,7 @@ import type { Role } from "../../../generated/gateway/types.ts";
 import { type AuthenticationConfig, readAuthentication } from "./authentication.ts";
 import { type BuiltinIdentityConfig, readBuiltinIdentity } from "./builtin-identity.ts";
 import { type EmailConfig, readEmailConfig } from "./email.ts";
-import type { Env } from "./variables.ts";
+import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of authentication and of new users. */
 export interface IdentityConfig extends AuthenticationConfig {
@@ -16,7 +16,7 @@ export interface IdentityConfig extends AuthenticationConfig {
 }
 
 /** Reads `AUTH_*`, `JWKS_URL`, `AUTO_JOIN_ROLE`, the mail server, and the settings of the gateway's own identity provider. */
-export function readIdentity(env: Env, devMode: boolean, problems: string[]): IdentityConfig {
+export function readIdentity(env: Variables, devMode: boolean, problems: string[]): IdentityConfig {
   const authentication = readAuthentication(env, problems);
   const mail = readEmailConfig(env, problems);
   const builtinIdentity = readBuiltinIdentity(env, { devMode, authUrl: authentication.authUrl, mail }, problems);
@@ -26,8 +26,8 @@ export function readIdentity(env: Env, devMode: boolean, problems: string[]): Id
   return { ...authentication, autoJoinRole: autoJoinRole(env, problems), builtinIdentity, mail };
 }
 
-function autoJoinRole(env: Env, problems: string[]): Role | null {
-  const text = env["AUTO_JOIN_ROLE"] || "member";
+function autoJoinRole(env: Variables, problems: string[]): Role | null {
+  const text = valueOrDefault(env, "AUTO_JOIN_ROLE");
   if (text === "none") return null;
   if (!ROLES.includes(text as Role)) problems.push(`AUTO_JOIN_ROLE: must be one of ${ROLES.join(", ")}, none.`);
   return text as Role;

@@ -1,5 +1,5 @@
 import { isAddressRange } from "./address-ranges.ts";
-import { type Env, list } from "./variables.ts";
+import { list, type Variables, valueOrDefault } from "./variables.ts";
 
 /** Network configuration. */
 export interface NetworkConfig {
@@ -16,7 +16,7 @@ export interface NetworkConfig {
 const LOOPBACK = /^(localhost|127(\.\d{1,3}){3}|::1)$/;
 
 /** Reads `PORT`, `HOST`, `ALLOWED_ORIGINS`, `TRUSTED_PROXIES` and `PUBLIC_URL`. */
-export function readNetwork(env: Env, devMode: boolean, problems: string[]): NetworkConfig {
+export function readNetwork(env: Variables, devMode: boolean, problems: string[]): NetworkConfig {
   // Accept an IPv6 address in brackets, as in a URL.
   const host = (env["HOST"] || (devMode ? "127.0.0.1" : "0.0.0.0")).replace(/^\[(.+)\]$/, "$1");
   if (devMode && !LOOPBACK.test(host)) {
@@ -33,14 +33,14 @@ export function readNetwork(env: Env, devMode: boolean, problems: string[]): Net
   };
 }
 
-function port(env: Env, problems: string[]): number {
-  const text = env["PORT"] || "8080";
+function port(env: Variables, problems: string[]): number {
+  const text = valueOrDefault(env, "PORT");
   const value = Number(text);
   if (!/^\d+$/.test(text) || value > 65535) problems.push("PORT: must be a number from 0 to 65535; 0 selects a free port.");
   return value;
 }
 
-function origins(env: Env, problems: string[]): string[] {
+function origins(env: Variables, problems: string[]): string[] {
   const listed = list(env, "ALLOWED_ORIGINS");
   for (const origin of listed) {
     if (!URL.canParse(origin) || new URL(origin).origin !== origin) {
@@ -50,7 +50,7 @@ function origins(env: Env, problems: string[]): string[] {
   return listed;
 }
 
-function proxies(env: Env, problems: string[]): string[] {
+function proxies(env: Variables, problems: string[]): string[] {
   const listed = list(env, "TRUSTED_PROXIES");
   for (const range of listed) {
     if (!isAddressRange(range)) {
@@ -60,7 +60,7 @@ function proxies(env: Env, problems: string[]): string[] {
   return listed;
 }
 
-function publicUrl(env: Env, problems: string[]): string | null {
+function publicUrl(env: Variables, problems: string[]): string | null {
   const text = env["PUBLIC_URL"]?.trim();
   if (!text) return null;
   const url = URL.canParse(text) ? new URL(text) : null;

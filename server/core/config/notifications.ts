@@ -1,4 +1,4 @@
-import type { Env } from "./variables.ts";
+import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Settings of notifications. */
 export interface NotificationConfig {
@@ -6,11 +6,9 @@ export interface NotificationConfig {
   reminderMs: number;
 }
 
-const REMINDER_SECONDS = 30;
-
 /** Reads `REMINDER_SECONDS`. */
-export function readNotifications(env: Env, problems: string[]): NotificationConfig {
-  const seconds = Number(env["REMINDER_SECONDS"] || REMINDER_SECONDS);
+export function readNotifications(env: Variables, problems: string[]): NotificationConfig {
+  const seconds = Number(valueOrDefault(env, "REMINDER_SECONDS"));
   if (!Number.isInteger(seconds) || seconds < 1 || seconds > 86_400)
     problems.push("REMINDER_SECONDS: must be a whole number from 1 to 86400.");
   return { reminderMs: seconds * 1000 };

@@ -1,4 +1,4 @@
-import type { Env } from "./variables.ts";
+import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** The S3 bucket with the content of uploaded files. */
 export interface BucketConfig {
@@ -25,7 +25,7 @@ const OPTIONS = ["endpoint", "region"];
 const UNITS = ["", "KiB", "MiB", "GiB", "TiB"];
 
 /** Reads `OBJECTS_URL` and `MAX_FILE_QUOTA`. */
-export function readObjects(env: Env, problems: string[]): ObjectsConfig {
+export function readObjects(env: Variables, problems: string[]): ObjectsConfig {
   const { OBJECTS_URL: url, MAX_FILE_QUOTA: quota } = env;
   // The problems never repeat the URL, because it can contain a secret.
   const bucket = url ? bucketOf(url, env) : null;
@@ -36,7 +36,7 @@ export function readObjects(env: Env, problems: string[]): ObjectsConfig {
 }
 
 /** Returns the bucket of a URL, or the problem with the URL. */
-function bucketOf(text: string, env: Env): BucketConfig | string {
+function bucketOf(text: string, env: Variables): BucketConfig | string {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url?.protocol !== "s3:" || !/^[\w.-]{3,255}$/.test(url.host) || url.hash !== "" || url.pathname.includes("@")) {
     return `must name a bucket, like ${EXAMPLE}. Percent-encode special characters of the secret, for example / as %2F.`;
@@ -52,7 +52,7 @@ function bucketOf(text: string, env: Env): BucketConfig | string {
       name: url.host,
       prefix: folders.map((folder) => folder && `${folder}/`).join(""),
       endpoint,
-      region: url.searchParams.get("region") || env["AWS_REGION"] || "us-east-1",
+      region: url.searchParams.get("region") || valueOrDefault(env, "AWS_REGION"),
       credentials: url.username === "" ? null : credentials,
     };
   } catch {

@@ -1,14 +1,14 @@
-import type { Env } from "./variables.ts";
+import type { Variables } from "./variables.ts";
 
 const PORT = "11434";
 /** Variables that take precedence over a local server. */
-const OTHERS = ["AGENTS_FILE", "ANTHROPIC_API_KEY", "OPENAI_API_KEY"];
+const OTHERS = ["AGENTS_FILE", "ANTHROPIC_API_KEY", "OPENAI_API_KEY"] as const;
 
 /**
  * Reads `OLLAMA_HOST`, in the forms that Ollama itself accepts. Returns the server's address; null if the gateway does not use it.
  * Nothing is sent to the usual address unless the variable names it.
  */
-export function readOllama(env: Env, problems: string[]): string | null {
+export function readOllama(env: Variables, problems: string[]): string | null {
   const host = env["OLLAMA_HOST"];
   if (!host || OTHERS.some((name) => env[name])) return null;
   const hasScheme = /^https?:\/\//.test(host);

@@ -1,4 +1,4 @@
-import { type Env, httpUrl } from "./variables.ts";
+import { type Env, httpUrl, type Variables } from "./variables.ts";
 
 /** The Podium on which agents run. */
 export interface PodiumConfig {
@@ -14,7 +14,7 @@ export function podiumVariables(config: PodiumConfig | undefined): Env {
 }
 
 /** Reads `PODIUM_URL` and `PODIUM_API_KEY`. Returns null if there is no Podium. */
-export function readPodium(env: Env, problems: string[]): PodiumConfig | null {
+export function readPodium(env: Variables, problems: string[]): PodiumConfig | null {
   const url = httpUrl(env, "PODIUM_URL", problems);
   const apiKey = env["PODIUM_API_KEY"] || null;
   if (url !== null && URL.canParse(url) && new URL(url).username !== "") {

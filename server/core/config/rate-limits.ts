@@ -1,4 +1,5 @@
-import type { Env } from "./variables.ts";
+import type { VariableName } from "./variable-definitions.ts";
+import type { Variables } from "./variables.ts";
 
 /** Maximum numbers of REST requests that a caller can send in a minute, by class. Null if a class has no limit. */
 export interface RateLimitConfig {
@@ -8,7 +9,7 @@ export interface RateLimitConfig {
 }
 
 /** Reads `RATE_LIMIT_READ`, `RATE_LIMIT_WRITE` and `RATE_LIMIT_EXPENSIVE`. */
-export function readRateLimits(env: Env, problems: string[]): RateLimitConfig {
+export function readRateLimits(env: Variables, problems: string[]): RateLimitConfig {
   return {
     readLimit: limit(env, "RATE_LIMIT_READ", problems),
     writeLimit: limit(env, "RATE_LIMIT_WRITE", problems),
@@ -16,7 +17,7 @@ export function readRateLimits(env: Env, problems: string[]): RateLimitConfig {
   };
 }
 
-function limit(env: Env, name: string, problems: string[]): number | null {
+function limit(env: Variables, name: VariableName, problems: string[]): number | null {
   const text = env[name];
   if (!text) return null;
   if (!/^[1-9]\d{0,8}$/.test(text)) problems.push(`${name}: must be a number of requests per minute from 1 to 999999999.`);

@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../generated/concordance/scalars.ts";
-import type { Env } from "./variables.ts";
+import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of the connection to the configuration store. */
 export interface StoreConfig {
@@ -12,14 +12,12 @@ export interface StoreConfig {
   concordanceAgentKey: string | null;
 }
 
-/** Full key of Concordance in dev mode. */
-const DEV_KEY = "dev";
 /** All keys of Concordance in dev mode, including the read-only one. */
-const DEV_KEYS: ReadonlySet<string> = new Set([DEV_KEY, "dev-agent"]);
+const DEV_KEYS: ReadonlySet<string> = new Set(["dev", "dev-agent"]);
 const ADDRESS = new RegExp(SCALARS.Address.pattern);
 
 /** Reads `CONCORDANCE_*`. */
-export function readStore(env: Env, devMode: boolean, problems: string[]): StoreConfig {
+export function readStore(env: Variables, devMode: boolean, problems: string[]): StoreConfig {
   const store = concordance(env, problems);
   const agentKey = env["CONCORDANCE_AGENT_API_KEY"] || null;
   if (!devMode && store !== null && DEV_KEYS.has(store.apiKey)) {
@@ -34,9 +32,9 @@ export function readStore(env: Env, devMode: boolean, problems: string[]): Store
   return { concordance: store, concordanceAgentKey: agentKey };
 }
 
-function concordance(env: Env, problems: string[]): StoreConfig["concordance"] {
+function concordance(env: Variables, problems: string[]): StoreConfig["concordance"] {
   const text = env["CONCORDANCE_URL"];
-  const apiKey = env["CONCORDANCE_API_KEY"] || DEV_KEY;
+  const apiKey = valueOrDefault(env, "CONCORDANCE_API_KEY");
   if (!text) return null;
   const addresses = text.split(",").map((url) =>
     url

@@ -1,0 +1,203 @@
+/*
+ * The gateway's environment variables. The readers in this folder can only read names that are defined here, and `npm run generate`
+ * writes docs/reference/variables.md from them. Texts are Markdown, with links relative to that page.
+ */
+
+/** An environment variable. */
+export interface VariableDefinition {
+  readonly about: string;
+  /** Value that applies if the variable is not set. */
+  readonly default?: string;
+  /** Description of a default that depends on other settings. */
+  readonly ifUnset?: string;
+}
+
+const PROCESS = {
+  NODE_ENV: { about: "`production` turns dev mode off, so that everybody has to [sign in](../operate/sign-in.md)" },
+  DEV_MODE: {
+    ifUnset: "true, unless `NODE_ENV=production`",
+    about: "no authentication: everyone is the owner of the tenant `dev`. Requires a loopback address",
+  },
+  DATA_DIR: { default: "./data", about: "[folder of all stored data](../operate/backup.md#data-folder)" },
+  DRAIN_TIME: { default: "600000", about: "time in ms for which a [drain](../operate/service.md#drain) waits for running turns" },
+  ENCRYPTION_KEYS: { about: "keys that [encrypt stored secrets](../guides/credentials.md#encryption), separated by commas" },
+} as const;
+
+const NETWORK = {
+  PORT: { default: "8080", about: "port to listen on; 0 selects a free one" },
+  HOST: { ifUnset: "127.0.0.1 in dev mode, else 0.0.0.0", about: "address to listen on" },
+  PUBLIC_URL: {
+    about:
+      "address at which users reach the gateway, like `https://example.com/gateway`. Required for built-in accounts, for links in emails, and below a path unless a trusted proxy sends `X-Forwarded-Prefix`",
+  },
+  ALLOWED_ORIGINS: {
+    about:
+      "origins of other web pages that may connect (CORS), separated by commas. The gateway's own pages always may, and in [dev mode](../operate/security.md#development-mode) those on `localhost`",
+  },
+  TRUSTED_PROXIES: {
+    about:
+      "addresses and ranges (`10.0.0.0/8`, `fd00::/8`) of [reverse proxies](../operate/reverse-proxy.md), separated by commas. Forwarding headers from other addresses are ignored",
+  },
+  WEBHOOK_ALLOW: {
+    about:
+      "private addresses and ranges that [webhooks](../guides/webhooks.md), [notifications](../guides/notifications.md), push services and the MCP servers of members may use, like `10.0.0.0/8`, separated by commas. Dev mode adds loopback",
+  },
+  INTEGRATION_NETWORKS: { about: "the same for [integrations](../guides/integrations.md)" },
+  SIGN_IN_PROVIDER_NETWORKS: { about: "the same for providers of [single sign-on](../operate/sign-in.md#single-sign-on)" },
+} as const;
+
+const RATE_LIMITS = {
+  RATE_LIMIT_READ: {
+    about:
+      "REST requests that read, per minute for each user and each API key. Responses name the limit in `RateLimit-Policy` and the remainder in `RateLimit`. Further requests fail with 429 and `Retry-After`",
+  },
+  RATE_LIMIT_WRITE: { about: "the same for requests that write" },
+  RATE_LIMIT_EXPENSIVE: { about: "the same for requests that take much longer than others, such as exports" },
+} as const;
+
+const SIGN_IN = {
+  IDENTITY: {
+    ifUnset: "`builtin` in production without `AUTH_URL`, else `off`",
+    about: "whether the gateway has [built-in accounts](../operate/sign-in.md#built-in-accounts)",
+  },
+  SIGN_UP: {
+    default: "invited",
+    about:
+      "who can create a built-in account. With `open`, everybody can, and joins the tenant `main` after confirming their email address. That requires `SMTP_URL`",
+  },
+  AUTO_JOIN_ROLE: {
+    default: "member",
+    about:
+      "role of a user with a valid token who is not yet a member of the tenant; `none` rejects them. The first user of a tenant becomes its owner",
+  },
+  OPERATORS: {
+    ifUnset: "the developer in dev mode",
+    about: "IDs of the users who [manage tenants](../operate/tenants.md), separated by commas",
+  },
+} as const;
+
+const EXTERNAL_PROVIDER = {
+  AUTH_URL: {
+    about:
+      "[issuer of the tokens](../operate/sign-in.md#external-identity-provider), or [several](../operate/sign-in.md#several-issuers). Its keys are found by OpenID Connect discovery, else at `/.well-known/jwks.json` below it",
+  },
+  JWKS_URL: { about: "address of the issuer's keys, if they are at neither place" },
+  AUTH_AUDIENCE: {
+    about:
+      "accepted `aud` values, separated by commas; `*` accepts any. Without it, the gateway stores the audience of the first accepted token and requires it from then on",
+  },
+  AUTH_TENANT_CLAIM: { default: "tenant_id", about: "claim that holds the tenant" },
+  AUTH_EMAIL_CLAIM: { default: "email", about: "claim that holds the email address" },
+  AUTH_TENANT: { about: "tenant of all users, for installations with a single tenant. Tokens then need no tenant claim" },
+  AUTH_TENANTS: {
+    default: "*",
+    about: "tenants whose users the issuer may authenticate, separated by commas. Required with several issuers",
+  },
+  AUTH_CLIENT_ID: {
+    about: "client ID for [sign-in to the console](../operate/sign-in.md#sign-in-to-the-console). Without it, the console asks for a token",
+  },
+  AUTH_SCOPE: { default: "openid profile email", about: "scopes that the console requests" },
+} as const;
+
+const AGENTS = {
+  AGENTS_FILE: { about: "JSON file with the [agent catalogue](../guides/agents.md)" },
+  ANTHROPIC_API_KEY: {
+    about: "without `AGENTS_FILE`: adds the agent [`assistant`](../guides/agents.md#use-a-language-model) with a model of Anthropic",
+  },
+  OPENAI_API_KEY: { about: "without `AGENTS_FILE` and `ANTHROPIC_API_KEY`: the same with a model of OpenAI" },
+  OLLAMA_HOST: { about: "without the three above: the same with the newest model of this Ollama server, like `127.0.0.1:11434`" },
+  PODIUM_URL: { about: "base URL of [Podium](../guides/agents.md#agents-on-podium), a service that runs agents on other machines" },
+  PODIUM_API_KEY: { about: "key for `PODIUM_URL`" },
+  CREDIT_GRANTS: {
+    ifUnset: "`tenant` in dev mode, else `operator`",
+    about: "who grants [credits](../guides/billing.md): only operators, or also the owners and billing administrators of a tenant",
+  },
+} as const;
+
+const NOTIFICATIONS = {
+  SMTP_URL: {
+    about:
+      "email server for [notifications](../guides/notifications.md), [invitations](../guides/access.md#members) and password resets, like `smtps://user:password@mail.example.com`. Requires `PUBLIC_URL`",
+  },
+  MAIL_FROM: { ifUnset: "`no-reply` at the host of `PUBLIC_URL`", about: "sender of emails" },
+  REMINDER_SECONDS: { default: "30", about: "time for which an agent waits for an answer before the gateway notifies somebody" },
+} as const;
+
+const CONTENT = {
+  OBJECTS_URL: {
+    about:
+      "[S3 bucket](../guides/files.md#store-files-in-s3) for uploaded files, like `s3://KEY:SECRET@bucket/prefix?endpoint=https://s3.example.com`. Without it, they are in the data folder",
+  },
+  AWS_REGION: { default: "us-east-1", about: "region of that bucket, unless its URL names one" },
+  MAX_FILE_QUOTA: { about: "largest [file quota](../guides/files.md#quota) that a tenant can have, like `20GiB`" },
+  EMBEDDING_URL: {
+    about:
+      "base URL of an API with OpenAI's `/embeddings` for [semantic search](../guides/search.md#semantic-search), like `http://127.0.0.1:11434/v1`",
+  },
+  EMBEDDING_MODEL: { about: "model at `EMBEDDING_URL`" },
+  EMBEDDING_API_KEY: { about: "key for `EMBEDDING_URL`" },
+  ROOMS_FILE: { about: "JSON file with [predefined rooms](../guides/rooms.md#predefined-rooms)" },
+} as const;
+
+const CONFIGURATION_STORE = {
+  CONCORDANCE_URL: {
+    about:
+      "nodes of [Concordance](../../concordance/README.md) as `http://host:port`, separated by commas. Without it, the gateway runs a node in `DATA_DIR/concordance` from first use until shutdown, or with `DATABASE_URL` uses that database",
+  },
+  CONCORDANCE_API_KEY: { default: "dev", about: "full key for `CONCORDANCE_URL`. Production rejects the default" },
+  CONCORDANCE_AGENT_API_KEY: { about: "read-only key of that store, for agents. The gateway does not use it" },
+} as const;
+
+const CLUSTER = {
+  DATABASE_URL: {
+    about:
+      "PostgreSQL database of a [cluster](../operate/cluster.md), like `postgres://user:password@db.example.com/diminuendo`. Percent-encode `/ ? # % @` in user and password. The other variables of this table apply only with it",
+  },
+  DATABASE_PASSWORD_FILE: {
+    about:
+      "file whose only line is the password, which `DATABASE_URL` must then omit. It is read for each connection, so the password can be [rotated](../operate/cluster.md#rotate-the-password)",
+  },
+  FILES_DIR: { about: "folder that all gateways share, for workspaces and uploaded files. Required" },
+  PEER_KEY: { about: "secret of at least 32 characters with which gateways authenticate to each other. Required outside of dev mode" },
+  PEER_HOST: { ifUnset: "`HOST`", about: "address to listen on for other gateways" },
+  PEER_PORT: { default: "0", about: "port for other gateways; 0 selects a free one" },
+  PEER_URL: {
+    ifUnset: "from `PEER_HOST` and `PEER_PORT`",
+    about: "URL at which other gateways reach this one, like `http://10.0.0.7:8081`. Set `PEER_PORT` with it",
+  },
+  TAKEOVER_TIME: { default: "6000", about: "time in ms without a heartbeat after which the others take over from this gateway" },
+  DRAIN_DELAY: {
+    default: "3000",
+    about: "time in ms for which a draining gateway still serves while `/ready` fails, so that load balancers notice it",
+  },
+} as const;
+
+const MONITORING = {
+  LOG_LEVEL: { default: "info", about: "`trace`, `debug`, `info`, `warn`, `error`, `fatal` or `silent`" },
+  OTEL_EXPORTER_OTLP_ENDPOINT: {
+    about:
+      "collector that receives traces, metrics and logs over HTTP. [Monitoring](../operate/monitoring.md#opentelemetry) lists the other standard variables of OpenTelemetry",
+  },
+  OTEL_SERVICE_NAME: { ifUnset: "`service.name` in `OTEL_RESOURCE_ATTRIBUTES`, else diminuendo", about: "service name in telemetry data" },
+} as const;
+
+/** The variables, by heading of the reference page. */
+export const VARIABLE_GROUPS = {
+  Process: PROCESS,
+  Network: NETWORK,
+  "Rate limits": RATE_LIMITS,
+  "Sign-in": SIGN_IN,
+  "External identity provider": EXTERNAL_PROVIDER,
+  Agents: AGENTS,
+  "Email and notifications": NOTIFICATIONS,
+  "Files, search and rooms": CONTENT,
+  "Configuration store": CONFIGURATION_STORE,
+  Cluster: CLUSTER,
+  Monitoring: MONITORING,
+} as const satisfies Record<string, Record<string, VariableDefinition>>;
+
+type Groups = typeof VARIABLE_GROUPS;
+export type VariableName = { [Heading in keyof Groups]: keyof Groups[Heading] }[keyof Groups];
+
+/** All variables, by name. */
+export const VARIABLES: Readonly<Record<VariableName, VariableDefinition>> = Object.assign({}, ...Object.values(VARIABLE_GROUPS));
