@@ -1,6 +1,6 @@
 import { OtelVariables } from "./otel-variables.ts";
 import { type OtlpConfig, readOtlp } from "./otlp.ts";
-import { oneOf, type Variables } from "./variables.ts";
+import { type Env, oneOf } from "./variables.ts";
 
 /** Configuration of logs, metrics and traces. */
 export interface TelemetryConfig {
@@ -17,7 +17,7 @@ const LOG_LEVELS = ["trace", "debug", "info", "warn", "error", "fatal", "silent"
 const ALWAYS_USED = /^OTEL_(?:SERVICE_NAME|SDK_DISABLED|(?:TRACES|METRICS|LOGS)_EXPORTER)$/;
 
 /** Reads `LOG_LEVEL` and `OTEL_*`. */
-export function readTelemetry(env: Variables, problems: string[]): TelemetryConfig {
+export function readTelemetry(env: Env, problems: string[]): TelemetryConfig {
   const logLevel = oneOf(env, "LOG_LEVEL", LOG_LEVELS, "info", problems);
   const variables = new OtelVariables(env, problems);
   const ownName = variables.text("OTEL_SERVICE_NAME");

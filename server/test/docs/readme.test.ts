@@ -1,4 +1,4 @@
-import { readdir } from "node:fs/promises";
+import { globSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
@@ -11,16 +11,20 @@ test("the program runs as written and prints the answer", async () => {
   expect(await README.runProgram("DiminuendoClient", url)).toBe("Hello there\n");
 });
 
-test("the README is short and links to every page", async () => {
-  expect(README.text.split("\n").length).toBeLessThanOrEqual(91);
-  const pages = (await readdir(join(ROOT, "docs"))).filter((name) => name.endsWith(".md"));
-  const contributing = await Page.read("CONTRIBUTING.md");
-  for (const name of pages) expect(README.text + contributing.text, name).toContain(`](docs/${name})`);
+test("the README is short, and links to the index of the manual", () => {
+  expect(README.text.split("\n").length).toBeLessThanOrEqual(80);
+  expect(README.text).toContain("](docs/README.md)");
+});
+
+test("the index lists every page of the manual", async () => {
+  const index = await Page.read("docs/README.md");
+  const pages = globSync("**/*.md", { cwd: join(ROOT, "docs") });
+  expect(pages.filter((path) => !index.text.includes(`](${path})`))).toEqual(["README.md"]);
 });
 
 test("the headline figures are those of the benchmarks page", async () => {
   const { text } = await Page.read("docs/reference/benchmarks.md");
-  const figures = [...README.text.matchAll(/^\| .* \| ([\d,.]+)(?: per second| ms| KiB) \|$/gm)].map(([, figure = ""]) => figure);
+  const figures = [...README.text.matchAll(/([\d,.]+) (?:events|ms|KiB)\b/g)].map(([, figure = ""]) => figure);
   expect(figures).toHaveLength(3);
   for (const figure of figures) expect(text).toContain(`| ${figure} `);
 });
