@@ -33,9 +33,6 @@ const KINDS: Record<string, (value: Json) => boolean> = {
   decimal: (value) => typeof value === "string" && DECIMAL.test(value),
 };
 
-/** Names of the kinds that `$is` accepts. */
-export const KIND_NAMES = Object.keys(KINDS);
-
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -81,8 +81,6 @@ export type Operation =
   /** The first page of a namespace. `more` means that there are further entries. */
   | Recorded<"list", ReadArgs & { readonly prefix?: string }, { readonly items: readonly Item[]; readonly more?: boolean }>;
 
-export type OperationName = Operation["op"];
-
 export interface LinearizabilityResult {
   /** "undecided" if time or memory ran out. */
   readonly verdict: "linearizable" | "not linearizable" | "undecided";

@@ -12,7 +12,7 @@ import { RoomAnnouncer } from "./room-announcer.ts";
 import { Sessions } from "./sessions.ts";
 
 export type { Connection } from "./connection.ts";
-export { type Admission, ConnectionRejected, ConnectionTaken, type SocketIoHost } from "./host.ts";
+export { type Admission, ConnectionRejected, type SocketIoHost } from "./host.ts";
 
 /** Time within which a client has to be authenticated, in ms. */
 const CONNECT_MS = 10_000;
