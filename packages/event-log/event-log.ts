@@ -1,4 +1,4 @@
-import type { SectionDraft } from "./journal-format.ts";
+import type { SectionDraft } from "./wal-format.ts";
 import type { Log } from "./log.ts";
 import type { StorageError } from "./storage-error.ts";
 

@@ -1,5 +1,5 @@
 import type { EventLog } from "./event-log.ts";
-import type { EventSection, SectionDraft, SectionKind } from "./journal-format.ts";
+import type { EventSection, SectionDraft, SectionKind } from "./wal-format.ts";
 import { StorageError } from "./storage-error.ts";
 
 /** A log: events with consecutive sequence numbers. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventLog } from "./event-log.ts";
-import { SECTION } from "./journal-format.ts";
+import { SECTION } from "./wal-format.ts";
 import { Log } from "./log.ts";
 import { type EventSource, planReplay, Replay } from "./replay.ts";
 import { payloads, textFrame } from "./text-frame.ts";

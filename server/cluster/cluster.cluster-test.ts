@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { SECTION, type SectionKind } from "../../packages/event-log/journal-format.ts";
+import { SECTION, type SectionKind } from "../../packages/event-log/wal-format.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { OwnedElsewhereError } from "../core/util/gateways.ts";

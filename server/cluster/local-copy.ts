@@ -1,5 +1,5 @@
 import type { DatabaseName } from "../core/storage/database-pool.ts";
-import type { JournalPosition } from "../core/storage/journal.ts";
+import type { JournalPosition } from "../core/storage/write-ahead-log.ts";
 import type { OpenDatabase } from "../core/storage/open-database.ts";
 import type { Change, JournalScope, SqlValue, WriterCalls } from "../core/storage/requests.ts";
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { encodeBatch, type SectionDraft } from "../../packages/event-log/journal-format.ts";
+import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { isDamage } from "../core/storage/copy-watch.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { SECTION, type SectionDraft } from "../../event-log/journal-format.ts";
+import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
 import { Log } from "../../event-log/log.ts";
 import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
 import type { EventSource } from "../../event-log/replay.ts";

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { SECTION, type SectionDraft } from "../../event-log/journal-format.ts";
+import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
 import { Log } from "../../event-log/log.ts";
 import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
 import type { EventPage, EventSource } from "../../event-log/replay.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { Random } from "../../../concordance/simulation/random.ts";
-import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/claims.ts";
 import { Database, violates } from "../../../server/cluster/database/database.ts";
 import { migrate } from "../../../server/cluster/database/schema.ts";

@@ -1,5 +1,5 @@
 import type { Gateways } from "../../core/util/gateways.ts";
-import { inTime } from "../../features/settings/refusals.ts";
+import { inTime } from "../../features/settings/config-errors.ts";
 
 /** Permissions and ACP methods for resources that are kept in the configuration store. */
 const OF_CONFIGURATION = /^(config|project|skill|credential)[:/]/;

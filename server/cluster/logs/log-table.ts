@@ -1,4 +1,4 @@
-import type { Section, SectionKind } from "../../../packages/event-log/journal-format.ts";
+import type { Section, SectionKind } from "../../../packages/event-log/wal-format.ts";
 import { insertChange } from "../changes/change-log.ts";
 import type { Prepared, Query } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";

@@ -1,4 +1,4 @@
-import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { OpenDatabase } from "../../core/storage/database-pool.ts";
 import { readEvents } from "../../core/storage/read-events.ts";

@@ -1,5 +1,5 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
-import { SECTION, type SectionDraft } from "../../../packages/event-log/journal-format.ts";
+import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { releaseSession } from "../../core/storage/credit-entries.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";

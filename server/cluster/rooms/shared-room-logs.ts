@@ -1,5 +1,5 @@
 import type { EventLog } from "../../../packages/event-log/event-log.ts";
-import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { Log } from "../../../packages/event-log/log.ts";
 import type { RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
 import type { OpenedLog, Pruning, RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { type EngineSocket, PacketWriter } from "../../../packages/rooms/src/socket-io/outlet.ts";
+import { type EngineSocket, PacketWriter } from "../../../packages/rooms/src/socket-io/packet-writer.ts";
 
 /** Types of the packets of Engine.IO, and of the packet of Socket.IO that connects. */
 const PING = "2";

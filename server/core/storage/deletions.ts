@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync, renameSync } from "node:fs";
-import type { Section } from "../../../packages/event-log/journal-format.ts";
+import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { DatabasePool } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { segmentName } from "./layout.ts";
 import { events, TENANT, WriterStage } from "./testing/writer-stage.ts";
 

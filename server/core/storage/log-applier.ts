@@ -1,15 +1,15 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/journal-format.ts";
+import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { damagedCopy, isDamage } from "./copy-watch.ts";
 import { openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { Deletions } from "./deletions.ts";
 import type { Fault } from "./fault.ts";
-import type { JournalPosition } from "./journal.ts";
+import type { JournalPosition } from "./write-ahead-log.ts";
 import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
-import { JournalReader, type JournalSection } from "./journal-reader.ts";
+import { JournalReader, type JournalSection } from "./wal-reader.ts";
 import type { Layout } from "./layout.ts";
 import { addToRegistered, type ProjectedSession, projectSessions, registeredSession } from "./registry-projection.ts";
 import { RoomApplier } from "./room-applier.ts";

@@ -1,4 +1,4 @@
-import { SECTION, type Section } from "../../../packages/event-log/journal-format.ts";
+import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { journalEntry, type Origin } from "./journal-entry.ts";
 import { type KeptAnswer, storeJournaledAnswer } from "./kept-answer.ts";

@@ -1,7 +1,7 @@
 import type { ChangeNotification } from "./change-notifications.ts";
 import type { DatabaseName, SchemaSteps } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
-import type { JournalPosition } from "./journal.ts";
+import type { JournalPosition } from "./write-ahead-log.ts";
 import type { Folders } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";

@@ -1,9 +1,9 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
-import { decodeBatches, encodeSections } from "../../../packages/event-log/journal-format.ts";
+import { decodeBatches, encodeSections } from "../../../packages/event-log/wal-format.ts";
 import { type StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
-import type { JournalReader, JournalSection } from "./journal-reader.ts";
+import type { JournalReader, JournalSection } from "./wal-reader.ts";
 import type { Layout } from "./layout.ts";
 import { applyRoomSection } from "./room-database.ts";
 

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Section } from "../../../packages/event-log/journal-format.ts";
+import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import { headOf, parseEvent } from "../../../packages/rooms/src/core/events.ts";
 import type { IdentifiedEvent, RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";

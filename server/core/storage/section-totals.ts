@@ -1,4 +1,4 @@
-import type { Section } from "../../../packages/event-log/journal-format.ts";
+import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { frameAt } from "../../../packages/event-log/text-frame.ts";
 import { eventTypeOf } from "../util/event-json.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "./session-totals.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import type { QueueUpdated } from "../../../generated/gateway/types.ts";
-import { SECTION, type Section } from "../../../packages/event-log/journal-format.ts";
+import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { AcceptedTurn } from "./accepted-turn.ts";
 import type { OpenDatabase } from "./database-pool.ts";

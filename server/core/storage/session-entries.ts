@@ -1,5 +1,5 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
-import { SECTION, type Section } from "../../../packages/event-log/journal-format.ts";
+import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import { frameAt } from "../../../packages/event-log/text-frame.ts";
 import { eventTypeOf } from "../util/event-json.ts";
 import type { AcceptedTurn } from "./accepted-turn.ts";

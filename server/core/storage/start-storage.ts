@@ -1,4 +1,4 @@
-import { Journal } from "./journal.ts";
+import { Journal } from "./write-ahead-log.ts";
 import { type Folders, Layout } from "./layout.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
 import { type FaultListener, ThreadClient } from "./thread-client.ts";

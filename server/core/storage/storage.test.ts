@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { copyFile, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { encodeBatch, SECTION } from "../../../packages/event-log/journal-format.ts";
+import { encodeBatch, SECTION } from "../../../packages/event-log/wal-format.ts";
 import { SessionLog } from "../../sessions/log/session-log.ts";
 import { BY_GATEWAY } from "./journal-entry.ts";
 import { Layout } from "./layout.ts";

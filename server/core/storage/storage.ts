@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import type { SectionDraft } from "../../../packages/event-log/journal-format.ts";
+import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { NotificationListener, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
-import type { Journal, JournalPosition } from "./journal.ts";
+import type { Journal, JournalPosition } from "./write-ahead-log.ts";
 import { type Layout, segmentNumber } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { Change, EventRun, JournalScope, ReaderCalls, SqlValue, Statement, WriterCalls } from "./requests.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
-import { unavailable } from "../settings/refusals.ts";
+import { unavailable } from "../settings/config-errors.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
 import { Retention } from "./retention.ts";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../../generated/gateway/types.ts";
-import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { EventFormat } from "../../../packages/rooms/src/core/events.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";

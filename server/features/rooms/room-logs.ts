@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { EventLog } from "../../../packages/event-log/event-log.ts";
-import { SECTION } from "../../../packages/event-log/journal-format.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { Log } from "../../../packages/event-log/log.ts";
 import type { LogBroadcaster } from "../../../packages/event-log/log-broadcaster.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";

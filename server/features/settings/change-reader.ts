@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError, ConnectionError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { unavailable } from "./refusals.ts";
+import { unavailable } from "./config-errors.ts";
 import type { Changes, StoreHistory } from "./store-connection.ts";
 
 export interface ChangeReaderOptions {

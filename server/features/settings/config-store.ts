@@ -10,7 +10,7 @@ import type { ChangeRecorder } from "./change-recorder.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import type { OpenStore } from "./open-store.ts";
 import type { OwnConcordance } from "./own-concordance.ts";
-import { inTime, unavailable } from "./refusals.ts";
+import { inTime, unavailable } from "./config-errors.ts";
 import type { ConnectStore } from "./store-connection.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 

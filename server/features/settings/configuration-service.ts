@@ -18,7 +18,7 @@ import type { ConfigCaller, ConfigSubscriber } from "./config-caller.ts";
 import type { ConfigStore } from "./config-store.ts";
 import { sessionNamespace } from "./namespaces.ts";
 import { hasProject, noProject, type Write, type WrittenProject, writeBesideProjects } from "./project-checks.ts";
-import { noEntry } from "./refusals.ts";
+import { noEntry } from "./config-errors.ts";
 import { type Access, type ConfigTarget, locate, mustBeWritable, type ResolvedScope } from "./scopes.ts";
 import { SubscriptionRegister } from "./subscription-register.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";

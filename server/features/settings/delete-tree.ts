@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import Database from "better-sqlite3";
 import type { ConcordanceClient, EntryAddress } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
-import { unavailable } from "./refusals.ts";
+import { unavailable } from "./config-errors.ts";
 
 export interface DeleteTreeOptions {
   readonly client: ConcordanceClient;

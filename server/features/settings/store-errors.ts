@@ -1,6 +1,6 @@
 import { ConcordanceError, ConnectionError, OutcomeUnknownError } from "#concordance-client";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { compacted, noEntry, unavailable } from "./refusals.ts";
+import { compacted, noEntry, unavailable } from "./config-errors.ts";
 
 /**
  * Converts an error of the store's client to the error that clients of the gateway receive. The original message may contain

@@ -19,7 +19,7 @@ import type { CachedKey, EntryCache, KnownEntry } from "./entry-cache.ts";
 import { checkSetting } from "./known-settings.ts";
 import { type NamespaceEntries, readNamespace, readRevision } from "./namespace-reading.ts";
 import { tenantNamespace } from "./namespaces.ts";
-import { inTime } from "./refusals.ts";
+import { inTime } from "./config-errors.ts";
 import type { StoreClient, StoreHistory } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
 import { TenantSubscriptions } from "./tenant-subscriptions.ts";

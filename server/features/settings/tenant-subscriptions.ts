@@ -3,7 +3,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { CatchUp } from "./catch-up.ts";
 import type { ConfigCaller } from "./config-caller.ts";
 import { readRevision } from "./namespace-reading.ts";
-import { compacted, inTime } from "./refusals.ts";
+import { compacted, inTime } from "./config-errors.ts";
 import type { ResolvedScope } from "./scopes.ts";
 import type { StoreClient, StoreHistory } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";

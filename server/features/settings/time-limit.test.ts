@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { inTime } from "./refusals.ts";
+import { inTime } from "./config-errors.ts";
 
 test("a pause of the process does not use up the time that the store has", async () => {
   const answer = inTime(

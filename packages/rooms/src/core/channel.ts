@@ -9,7 +9,7 @@ import type { ErrorHandler } from "./hook-runner.ts";
 import type { Membership } from "./membership.ts";
 import { RecentEvents } from "./recent-events.ts";
 import type { RemovedEvents, RoomStorage } from "./storage.ts";
-import { PositionIndex, type PublicationClock } from "./trail.ts";
+import { PositionIndex, type PublicationClock } from "./position-index.ts";
 import type { EventRun, EventSpan } from "./wire.ts";
 
 /** The opened log of a room, with what the process knows about it. */

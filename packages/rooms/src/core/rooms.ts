@@ -17,7 +17,7 @@ import { Retention } from "./retention.ts";
 import { isInbox, Room, roomNotFound, userOf } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { DefinitionStore, RoomStorage } from "./storage.ts";
-import type { PublicationClock } from "./trail.ts";
+import type { PublicationClock } from "./position-index.ts";
 import type { Transport } from "./wire.ts";
 
 /** Kind of what a user does with rooms. */

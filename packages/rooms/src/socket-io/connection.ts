@@ -9,7 +9,7 @@ import type { Transport, Wire } from "../core/wire.ts";
 import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
 import { CatchUp } from "./catch-up.ts";
 import { type Admission, failureOf, type SocketIoHost } from "./host.ts";
-import { PacketWriter } from "./outlet.ts";
+import { PacketWriter } from "./packet-writer.ts";
 import { EXTENDED_WIRE, messageOf, numberedMessageOf, PLAIN_WIRE } from "./packets.ts";
 import { RequestQueue } from "./request-queue.ts";
 import { isPayload, MalformedRequest, type Payload, REQUESTS, type RequestKind } from "./requests.ts";

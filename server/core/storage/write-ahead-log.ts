@@ -1,6 +1,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
-import { encodeBatch, type SectionDraft } from "../../../packages/event-log/journal-format.ts";
+import { encodeBatch, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { segmentName } from "./layout.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decodeBatches, encodeBatch, encodeSections, SECTION, type SectionDraft } from "./journal-format.ts";
+import { decodeBatches, encodeBatch, encodeSections, SECTION, type SectionDraft } from "./wal-format.ts";
 import { payloads } from "./text-frame.ts";
 
 const text = fc.string({ unit: "binary", maxLength: 200 }).map((value) => value.toWellFormed());

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeBatches, type Section } from "../../../packages/event-log/journal-format.ts";
+import { decodeBatches, type Section } from "../../../packages/event-log/wal-format.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import type { JournalPosition } from "./journal.ts";
+import type { JournalPosition } from "./write-ahead-log.ts";
 import { segmentName, segmentNumber } from "./layout.ts";
 
 /** A section and the number of its segment. */
