@@ -1,6 +1,6 @@
-import type { SectionDraft } from "./wal-format.ts";
 import type { Log } from "./log.ts";
 import type { StorageError } from "./storage-error.ts";
+import type { SectionDraft } from "./wal-format.ts";
 
 /** Consecutive events of a log that were just committed. */
 export interface Committed {

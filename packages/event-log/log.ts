@@ -1,6 +1,6 @@
 import type { EventLog } from "./event-log.ts";
-import type { EventSection, SectionDraft, SectionKind } from "./wal-format.ts";
 import { StorageError } from "./storage-error.ts";
+import type { EventSection, SectionDraft, SectionKind } from "./wal-format.ts";
 
 /** A log: events with consecutive sequence numbers. */
 export class Log {

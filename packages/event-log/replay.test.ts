@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventLog } from "./event-log.ts";
-import { SECTION } from "./wal-format.ts";
 import { Log } from "./log.ts";
 import { type EventSource, planReplay, Replay } from "./replay.ts";
 import { payloads, textFrame } from "./text-frame.ts";
+import { SECTION } from "./wal-format.ts";
 
 const LOG_ID = "11111111-1111-4111-8111-111111111111";
 const LOG = { epoch: "first", lastSeq: 10 };
@@ -48,7 +48,7 @@ function slowLog(scheduler: fc.Scheduler) {
     now: () => 0,
   });
   const source: EventSource = {
-    applyJournal: () => scheduler.schedule(Promise.resolve(), "settle"),
+    applyWal: () => scheduler.schedule(Promise.resolve(), "settle"),
     async events({ afterSeq, untilSeq }) {
       await scheduler.schedule(Promise.resolve(), "read");
       const page = stored.slice(afterSeq, Math.min(untilSeq, afterSeq + 3));
@@ -165,7 +165,7 @@ test("a replay whose buffer overflows continues from the log without missing an 
   let reads = 0;
   const replay = new Replay(
     {
-      applyJournal: async () => undefined,
+      applyWal: async () => undefined,
       async events({ afterSeq, untilSeq }) {
         // While the first page is read, more is committed than the buffer can hold.
         if (reads++ === 0) {

@@ -7,7 +7,7 @@ import { skipFrames } from "./text-frame.ts";
 /** Storage that past events are read from. */
 export interface EventSource {
   /** Makes all committed events readable by `events`. */
-  applyJournal(scope: { logId: string }): Promise<void>;
+  applyWal(scope: { logId: string }): Promise<void>;
   /** Returns events after `afterSeq` up to `untilSeq`, limited by `maxBytes` and `maxCount`. */
   events(request: { logId: string; afterSeq: number; untilSeq: number; maxBytes: number; maxCount: number }): Promise<EventPage>;
 }
@@ -125,7 +125,7 @@ export class Replay {
   async #catchUp(target: number): Promise<void> {
     if (this.#position >= target) return;
     const { id: logId } = this.#log;
-    await this.#applyJournal();
+    await this.#applyWal();
     while (this.#position < target && !this.#cancelled) {
       const request = { logId, afterSeq: this.#position, untilSeq: target, maxBytes: PAGE_BYTES, maxCount: PAGE_EVENTS };
       const { frames, count, lastSeq } = await this.#source.events(request);
@@ -138,10 +138,10 @@ export class Replay {
   }
 
   /** Makes the committed events readable. Waits while the disk is full. */
-  async #applyJournal(): Promise<void> {
+  async #applyWal(): Promise<void> {
     while (!this.#cancelled) {
       try {
-        await this.#source.applyJournal({ logId: this.#log.id });
+        await this.#source.applyWal({ logId: this.#log.id });
         return;
       } catch (error) {
         if (!(error instanceof StorageError) || error.failure !== "full") throw error;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decodeBatches, encodeBatch, encodeSections, SECTION, type SectionDraft } from "./wal-format.ts";
 import { payloads } from "./text-frame.ts";
+import { decodeBatches, encodeBatch, encodeSections, SECTION, type SectionDraft } from "./wal-format.ts";
 
 const text = fc.string({ unit: "binary", maxLength: 200 }).map((value) => value.toWellFormed());
 const events: fc.Arbitrary<SectionDraft> = fc.record({

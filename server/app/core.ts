@@ -72,6 +72,6 @@ async function openStorage({ config, log }: CoreOptions, observer: Observer): Pr
     onFault: observer.fault,
   });
   // Either a commit that was never acknowledged, or damage.
-  if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the journal");
+  if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the write-ahead log");
   return storage;
 }

@@ -56,7 +56,7 @@ async function ledgerWith(credits: string | null, budget: Budget = {}) {
       const usage = { inputTokens: 10, outputTokens: 5, ...(cost === undefined ? {} : { [field]: cost }) };
       const seq = sessionLog.append({ type: "turn_complete", turnId, finalText: "", stopReason: "end_turn", usage });
       await sessionLog.whenCommitted(seq.seq);
-      await storage.applyJournal({ tenantId: TENANT });
+      await storage.applyWal({ tenantId: TENANT });
     },
   };
 }

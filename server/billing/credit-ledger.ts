@@ -80,13 +80,13 @@ export class CreditLedger {
     const { budget } = await this.#budgets.read(tenantId);
     const limits = limitsFor(budget, userId, this.#now());
     // A turn that has just ended may have cost more than it had reserved.
-    if (isFirst && limits.some(({ hard }) => hard !== null)) await this.#storage.applyJournal({ tenantId });
+    if (isFirst && limits.some(({ hard }) => hard !== null)) await this.#storage.applyWal({ tenantId });
     const first = await this.#tryReserve(reservation, limits);
     if (first !== null) return first;
     const { isCharged, isKnown, reserved } = await this.#state(reservation);
     if (isKnown === 1 && reserved >= reservation.total) return { amount: reserved, isCharged: isCharged === 1 };
     // Turns that have just ended may not have returned their reservations yet.
-    await this.#storage.applyJournal({ tenantId });
+    await this.#storage.applyWal({ tenantId });
     const second = await this.#tryReserve(reservation, limits);
     if (second !== null) return second;
     throw await this.#refusal(reservation, limits);

@@ -29,14 +29,14 @@ const COLUMNS = ["id", "createdAt", "kind", "amount", "userId", "sessionId", "tu
 
 /** Reads the ledger of a tenant, including the turns that have just ended. */
 export class LedgerReader {
-  readonly #storage: Pick<Storage, "query" | "applyJournal">;
+  readonly #storage: Pick<Storage, "query" | "applyWal">;
 
-  constructor(storage: Pick<Storage, "query" | "applyJournal">) {
+  constructor(storage: Pick<Storage, "query" | "applyWal">) {
     this.#storage = storage;
   }
 
   async balance(tenantId: string): Promise<Omit<CreditBalance, "mayGrant">> {
-    await this.#storage.applyJournal({ tenantId });
+    await this.#storage.applyWal({ tenantId });
     const sql = `SELECT coalesce((SELECT amount FROM credit_sums WHERE period = '' AND user_id = ''), 0) AS available,
       (SELECT coalesce(sum(amount), 0) FROM credit_holds WHERE amount > 0) AS reserved,
       EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant') AS charged`;
@@ -55,13 +55,13 @@ export class LedgerReader {
    * @param before number of the entry behind the first one to return
    */
   async newest(tenantId: string, filter: LedgerFilter, before: number, limit: number): Promise<LedgerEntry[]> {
-    await this.#storage.applyJournal({ tenantId });
+    await this.#storage.applyWal({ tenantId });
     return this.#read(tenantId, filter, "id < ?", before, `ORDER BY id DESC LIMIT ${limit}`);
   }
 
   /** Yields the ledger as CSV (RFC 4180), oldest entry first. */
   async *exportCsv(tenantId: string, filter: LedgerFilter): AsyncGenerator<string> {
-    await this.#storage.applyJournal({ tenantId });
+    await this.#storage.applyWal({ tenantId });
     yield `${COLUMNS.join(",")}\r\n`;
     for (let after = 0; ; ) {
       const entries = await this.#read(tenantId, filter, "id > ?", after, `ORDER BY id LIMIT ${EXPORT_PAGE}`);

@@ -35,11 +35,11 @@ const GROUPS: Readonly<Record<UsageGroup, readonly [column: string, name: string
 
 /** Sums up the usage of a tenant's turns. */
 export async function readUsage(
-  storage: Pick<Storage, "query" | "applyJournal">,
+  storage: Pick<Storage, "query" | "applyWal">,
   tenantId: string,
   { by, from, to, offset, limit }: UsageQuery,
 ): Promise<UsageItem[]> {
-  await storage.applyJournal({ tenantId });
+  await storage.applyWal({ tenantId });
   const [column, name] = GROUPS[by];
   const conditions: [string, SqlValue | undefined][] = [
     ["day >= ?", from],

@@ -12,7 +12,7 @@ import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
 import { FailureCheck } from "./changes/failure-check.ts";
 import { Snapshots } from "./changes/snapshots.ts";
-import { Adoption } from "./claims/adoption.ts";
+import { ClaimAdopter } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
 import type { Database } from "./database/database.ts";
@@ -71,7 +71,7 @@ export class Cluster implements Gateways {
   readonly changes: ChangeLog;
   readonly logs: SharedLogs;
   readonly claims: Claims;
-  readonly adoption: Adoption;
+  readonly adoption: ClaimAdopter;
   readonly sessions: SessionOwnership;
   readonly hosts: GuardedHosts;
   readonly #parts: ClusterParts;
@@ -102,7 +102,7 @@ export class Cluster implements Gateways {
     this.logs = storage.logs;
     this.hosts = parts.inheritance.hosts;
     this.claims = new Claims(id, database, fence, parts.inheritance.claims);
-    this.adoption = new Adoption(database, this.claims, () => storage.disk.hasRoom(), log);
+    this.adoption = new ClaimAdopter(database, this.claims, () => storage.disk.hasRoom(), log);
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#failures = new FailureCheck(this);

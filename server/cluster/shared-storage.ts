@@ -1,15 +1,15 @@
 import { join } from "node:path";
-import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { isDamage } from "../core/storage/copy-watch.ts";
 import type { DatabaseName } from "../core/storage/database-pool.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
-import type { JournalScope, SqlValue, Statement } from "../core/storage/requests.ts";
+import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { ChangeLog } from "./changes/change-log.ts";
-import { Copies, databaseOf, tenantOf } from "./changes/copies.ts";
+import { databaseOf, LocalCopies, tenantOf } from "./changes/copies.ts";
 import type { Database } from "./database/database.ts";
 import { LocalDisk } from "./disk/local-disk.ts";
 import { MemoryCopies } from "./disk/memory-copies.ts";
@@ -27,7 +27,7 @@ export interface SharedStorageOptions {
 /** Storage whose commits go to PostgreSQL first. Its databases are copies. */
 export class SharedStorage extends Storage {
   readonly local: LocalCopy;
-  readonly copies: Copies;
+  readonly copies: LocalCopies;
   readonly changes: ChangeLog;
   readonly logs: SharedLogs;
   readonly disk: LocalDisk;
@@ -54,13 +54,13 @@ export class SharedStorage extends Storage {
       inMemory: (name) => this.#memory.find(name),
       position: () => this.position,
       commit: (batch) => this.commitEncoded(batch),
-      applyJournal: (scope) => super.applyJournal(scope),
+      applyWal: (scope) => super.applyWal(scope),
       query: (name, sql, params) => this.#queryCopy(name, sql, params),
       release: (name) => this.release(name),
       changed: (change, isOwn) => this.changed(change, isOwn),
       dropTenant: (tenantId) => this.#dropTenant(tenantId),
     };
-    this.copies = new Copies(id, this.local, log);
+    this.copies = new LocalCopies(id, this.local, log);
     const onRejected = (error: Error) =>
       log.error({ error }, "a registry has rejected the status, journal entries and charges of a commit");
     this.changes = new ChangeLog({
@@ -81,10 +81,10 @@ export class SharedStorage extends Storage {
     return batch.payloads;
   }
 
-  override async applyJournal(scope: JournalScope): Promise<void> {
+  override async applyWal(scope: WalScope): Promise<void> {
     if ("tenantId" in scope) return this.changes.sync();
     await this.logs.refresh(scope.sessionId);
-    await super.applyJournal(scope);
+    await super.applyWal(scope);
   }
 
   override transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {

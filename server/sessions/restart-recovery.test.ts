@@ -30,7 +30,7 @@ async function afterCrash() {
     const left = new SessionLog(log, TENANT, record.id, 0);
     for (const event of events) left.append(event);
     await left.whenPersisted();
-    await storage.applyJournal({ sessionId: record.id });
+    await storage.applyWal({ sessionId: record.id });
     return left;
   };
   const [working, first, second, third] = [await leave(IN_TURN), await leave(IDLE), await leave(IDLE), await leave(IDLE)];

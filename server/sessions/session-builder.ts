@@ -112,7 +112,7 @@ export class SessionBuilder {
 
   async #findTurn(sessionId: string, clientTurnId: string): Promise<string | undefined> {
     const { storage } = this.#options;
-    await storage.applyJournal({ sessionId });
+    await storage.applyWal({ sessionId });
     const [row] = await storage.query<{ turn_id: string }>(
       { kind: "session", sessionId },
       "SELECT turn_id FROM turns WHERE client_turn_id = ?",

@@ -80,7 +80,7 @@ export class SessionForker {
     await this.#copyFiles(source.record.id, record.id, copied);
     // Files that were removed meanwhile have been skipped.
     if (source.deletion !== null) throw sessionNotFound(source.record.id);
-    await this.#options.storage.applyJournal({ sessionId: record.id });
+    await this.#options.storage.applyWal({ sessionId: record.id });
     return copied.openTurn;
   }
 

@@ -33,7 +33,7 @@ export class SessionList {
     tenantId: string,
     { includeArchived, projectId, cwd, query, limit, cursor }: SessionFilter,
   ): Promise<{ sessions: Session[]; nextCursor: string | null }> {
-    await this.#storage.applyJournal({ tenantId });
+    await this.#storage.applyWal({ tenantId });
     const conditions = includeArchived ? ["1"] : ["archived = 0"];
     const params: (string | number)[] = [];
     if (projectId !== undefined) {

@@ -5,7 +5,7 @@ import type { AgentCommand, ModelUsage, QueuedTurn, StateSnapshot } from "../../
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { type Keep, keepNothing } from "../core/storage/kept-answer.ts";
+import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
 import type { FileVersions } from "../files/workspace/file-versions.ts";
 import { type Activity, activityOf } from "./activity/session-activity.ts";
@@ -249,7 +249,7 @@ export class SessionRuntime {
     request: RunTurnReceived,
     userId: string,
     sender: Subscriber | null = null,
-    keep: Keep<AcceptedReply> = keepNothing,
+    keep: KeepAnswer<AcceptedReply> = keepNothing,
   ): Promise<TurnAcceptance> {
     const acceptance = await this.#intake.accept(request, userId, keep);
     const begin = () => {

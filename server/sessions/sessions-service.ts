@@ -295,7 +295,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     sessions.forget(tenantId, id);
     onDeleted(tenantId, id);
     await storage.release({ kind: "session", sessionId: id });
-    await storage.applyJournal({ sessionId: id });
+    await storage.applyWal({ sessionId: id });
   }
 
   /** Sends an event about a session to the other connections of the tenant. */

@@ -29,7 +29,7 @@ function stage() {
     }),
   } as unknown as SessionRuntime;
   const streams = new EventStreams(broadcaster, {
-    applyJournal: async () => undefined,
+    applyWal: async () => undefined,
     events: async ({ afterSeq }) => ({ frames: new Uint8Array(), count: 0, lastSeq: afterSeq }),
   });
   return { broadcaster, streams, open: () => new Reader(streams, session) };

@@ -1,7 +1,7 @@
 import type { TurnHost } from "../agents/runtime/turn-host.ts";
 import type { RequestAnswer } from "../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { type Keep, keepNothing } from "../core/storage/kept-answer.ts";
+import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
@@ -26,7 +26,7 @@ export class TurnControl {
    * @param keep returns the answer to store with the change; null if the request has no key
    * @throws GatewayError NO_ACTIVE_TURN
    */
-  async stop(userId: string, keep: Keep<string> = keepNothing): Promise<string> {
+  async stop(userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
     const turnId = this.#controllableTurn();
     this.#loop.dispatch({ kind: "stop", userId });
     this.#log.keepAnswer(keep(turnId));
@@ -40,7 +40,7 @@ export class TurnControl {
    * @param keep see `stop`
    * @throws GatewayError NO_ACTIVE_TURN
    */
-  async steer(content: string, userId: string, keep: Keep<string> = keepNothing): Promise<string> {
+  async steer(content: string, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
     const turnId = this.#controllableTurn();
     this.#log.assertNotStalled();
     this.releaseForeignHost(turnId, userId);
@@ -56,7 +56,7 @@ export class TurnControl {
    * @param keep see `stop`
    * @throws GatewayError QUESTION_NOT_FOUND, INVALID_MESSAGE
    */
-  async answer(requestId: string, answer: RequestAnswer, userId: string, keep: Keep<string> = keepNothing): Promise<void> {
+  async answer(requestId: string, answer: RequestAnswer, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<void> {
     const request = this.#loop.state.requests.get(requestId);
     if (request === undefined)
       throw new GatewayError(

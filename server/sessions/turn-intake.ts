@@ -4,7 +4,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { TurnCharges } from "../billing/turn-charges.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
-import type { Keep } from "../core/storage/kept-answer.ts";
+import type { KeepAnswer } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import { type AttachmentStore, attach } from "./attached-media.ts";
 import { closingError } from "./closing-error.ts";
@@ -68,7 +68,7 @@ export class TurnIntake {
    *
    * @param keep returns the answer to store with the turn; null if the request has no key
    */
-  async accept(request: RunTurnReceived, userId: string, keep: Keep<AcceptedReply>): Promise<TurnAcceptance> {
+  async accept(request: RunTurnReceived, userId: string, keep: KeepAnswer<AcceptedReply>): Promise<TurnAcceptance> {
     const { clientTurnId } = request;
     if (clientTurnId === undefined) return this.#acceptNew(request, userId, keep);
     const known = this.#turnIds.get(clientTurnId);
@@ -84,14 +84,14 @@ export class TurnIntake {
     request: RunTurnReceived,
     clientTurnId: string,
     userId: string,
-    keep: Keep<AcceptedReply>,
+    keep: KeepAnswer<AcceptedReply>,
   ): Promise<TurnAcceptance> {
     const stored = await this.#options.findTurn?.(clientTurnId);
     if (stored !== undefined) return { turnId: stored, duplicate: true, begin: () => undefined };
     return this.#acceptNew(request, userId, keep);
   }
 
-  async #acceptNew(request: RunTurnReceived, userId: string, keep: Keep<AcceptedReply>): Promise<TurnAcceptance> {
+  async #acceptNew(request: RunTurnReceived, userId: string, keep: KeepAnswer<AcceptedReply>): Promise<TurnAcceptance> {
     for (let change = this.#options.change(); change !== null; change = this.#options.change()) await change;
     const rejection = turnRejection(this.#options.state(), request.whenBusy, this.#recording);
     if (rejection === "TURN_IN_PROGRESS")

@@ -9,7 +9,7 @@ import type {
 } from "../../generated/gateway/handlers.ts";
 import { canonicalId } from "../core/request/authorize.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import type { Keep } from "../core/storage/kept-answer.ts";
+import type { KeepAnswer } from "../core/storage/kept-answer.ts";
 import { omitUndefined } from "../core/util/omit-undefined.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionsService } from "./sessions-service.ts";
@@ -24,7 +24,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   }
 
   /** @param keep returns the answer to store with the turn; null if the request has no key */
-  async runTurn(message: RunTurnReceived, call: SessionCall, keep?: Keep<AcceptedReply>) {
+  async runTurn(message: RunTurnReceived, call: SessionCall, keep?: KeepAnswer<AcceptedReply>) {
     const { sessionId } = message;
     rejectArchived(call);
     const { tenantId, userId } = call.membership;
@@ -56,13 +56,13 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   }
 
   /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
-  async stopTurn({ type, sessionId }: StopTurnReceived, call: SessionCall, keep?: Keep<string>) {
+  async stopTurn({ type, sessionId }: StopTurnReceived, call: SessionCall, keep?: KeepAnswer<string>) {
     const turnId = await call.session.turn.stop(call.membership.userId, keep);
     return { messageType: type, sessionId, turnId };
   }
 
   /** @param keep see `stopTurn` */
-  async steer({ type, sessionId, content }: SteerReceived, call: SessionCall, keep?: Keep<string>) {
+  async steer({ type, sessionId, content }: SteerReceived, call: SessionCall, keep?: KeepAnswer<string>) {
     const turnId = await call.session.turn.steer(content, call.membership.userId, keep);
     return { messageType: type, sessionId, turnId };
   }
@@ -71,7 +71,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   async answerQuestion(
     { type, sessionId, requestId, answers, optionId, dismissed }: AnswerQuestionReceived,
     call: SessionCall,
-    keep?: Keep<string>,
+    keep?: KeepAnswer<string>,
   ) {
     const answer = { dismissed, ...(answers === undefined ? {} : { answers }), ...(optionId === undefined ? {} : { optionId }) };
     await call.session.turn.answer(requestId, answer, call.membership.userId, keep);

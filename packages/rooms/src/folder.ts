@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
 import { Log } from "../../event-log/log.ts";
 import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
 import type { EventSource } from "../../event-log/replay.ts";
 import { toStorageError } from "../../event-log/storage-error.ts";
 import { textFrames } from "../../event-log/text-frame.ts";
+import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
 import { ANY_EVENT, type RoomDefinition } from "./core/definitions.ts";
 import { headOf, parseEvent } from "./core/events.ts";
 import { RETENTION_MS } from "./core/limits.ts";
@@ -42,7 +42,7 @@ class FolderStorage implements RoomStorage {
   #isClosed = false;
 
   readonly events: EventSource = {
-    applyJournal: async () => undefined,
+    applyWal: async () => undefined,
     events: async ({ logId, afterSeq, untilSeq, maxBytes, maxCount }) => {
       const limit = Math.min(maxCount, PAGE_EVENTS);
       const select = `SELECT seq, json FROM events WHERE log = ${LOG} AND seq > ? AND seq <= ? ORDER BY seq LIMIT ?`;

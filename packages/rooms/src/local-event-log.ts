@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { EventLog } from "../../event-log/event-log.ts";
-import type { SectionDraft } from "../../event-log/wal-format.ts";
 import type { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
+import type { SectionDraft } from "../../event-log/wal-format.ts";
 
 /** Duration from which sending a commit to its clients counts as expensive, in ms. */
 const EXPENSIVE_MS = 2;

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
 import { Log } from "../../event-log/log.ts";
 import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
 import type { EventPage, EventSource } from "../../event-log/replay.ts";
 import { textFrames } from "../../event-log/text-frame.ts";
+import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
 import { ANY_EVENT } from "./core/definitions.ts";
 import { headOf } from "./core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "./core/storage.ts";
@@ -27,7 +27,7 @@ class MemoryStorage implements RoomStorage {
   readonly #logs = new Map<string, StoredLog>();
   readonly #eventLog = localEventLog(this.broadcaster, (drafts) => drafts.map((draft) => this.#commit(draft)));
   readonly events: EventSource = {
-    applyJournal: async () => undefined,
+    applyWal: async () => undefined,
     events: async ({ logId, afterSeq, untilSeq, maxBytes, maxCount }): Promise<EventPage> => {
       const { events } = this.#log(logId);
       const texts: string[] = [];

@@ -40,7 +40,7 @@ async function measure({ name, sessions, perTick, ticks, target }: Case, root: s
   const start = performance.now();
   const commits = await append(logs, perTick, ticks);
   const committed = performance.now();
-  await Promise.all(logs.map(({ id }) => storage.applyJournal({ sessionId: id })));
+  await Promise.all(logs.map(({ id }) => storage.applyWal({ sessionId: id })));
   const settled = performance.now();
   await storage.close();
   const events = sessions * perTick * ticks;

@@ -48,7 +48,7 @@ export function databaseOf(tenantId: string): DatabaseName {
 }
 
 /** Applies entries to this gateway's copies of the platform and of all registries, and passes news on. */
-export class Copies {
+export class LocalCopies {
   /** Number of the last entry that may have changed a database since the snapshot that was loaded, by tenant. */
   readonly changedAt = new Map<string, number>();
   /** Numbers of the rows with a transaction that has failed here, and may have succeeded on another gateway. */

@@ -92,7 +92,7 @@ test("a gateway that has lost its journal of events exits with 75", async () => 
   rmSync(join(gateway.dataDir, "copies", "journal"), { recursive: true });
   client.send({ type: "run_turn", sessionId, text: "Hello" });
   expect(await gateway.ended()).toBe(75);
-  await expect.poll(() => gateway.output.join("\n")).toContain("The local copy of the journal is missing or damaged.");
+  await expect.poll(() => gateway.output.join("\n")).toContain("The local copy of the write-ahead log is missing or damaged.");
 });
 
 test("a transaction that fails on one gateway makes it leave before its snapshot; one that fails on all makes none leave", async () => {

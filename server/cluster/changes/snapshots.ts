@@ -4,7 +4,7 @@ import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { Database, Query } from "../database/database.ts";
 import type { ChangeLog } from "./change-log.ts";
-import type { Copies, CopiesState, LoadedSnapshot } from "./copies.ts";
+import type { CopiesState, LoadedSnapshot, LocalCopies } from "./copies.ts";
 
 const PART_BYTES = 4 * 1024 * 1024;
 /** Number of rows in the log of changes after which a snapshot is stored. */
@@ -53,7 +53,7 @@ export async function storeFile(query: Query, tenantId: string, content: Uint8Ar
 export interface SnapshotsOptions {
   readonly database: Database;
   readonly changes: ChangeLog;
-  readonly copies: Copies;
+  readonly copies: LocalCopies;
   /** Rejects if the copies lack a transaction that other gateways have. */
   readonly checkFailures: () => Promise<void>;
 }

@@ -20,7 +20,7 @@ const LAPSE = `
     AND split_part(key, '/', 1) <> ALL ($1)`;
 
 /** Takes over the claims of gateways that are gone. */
-export class Adoption {
+export class ClaimAdopter {
   /** Returns the keys of claims for which nobody waits. They are adopted after all others. */
   idleKeys: () => Promise<readonly string[]> = async () => [];
   readonly #database: Database;

@@ -3,7 +3,7 @@ import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-form
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { releaseSession } from "../../core/storage/credit-entries.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";
-import { type KeptAnswer, storeJournaledAnswer } from "../../core/storage/kept-answer.ts";
+import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
 import { deletionOf, updateTotals } from "../../core/storage/registry-projection.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { entriesOf, isRecorded } from "../../core/storage/session-entries.ts";
@@ -50,7 +50,7 @@ export class SessionTally {
       }
       isNotable = true;
       if (kind === SECTION.turn) this.#queued.add((JSON.parse(text) as AcceptedTurn).turnId);
-      else if (kind === SECTION.answer) answers.push(storeJournaledAnswer(JSON.parse(text) as KeptAnswer));
+      else if (kind === SECTION.answer) answers.push(storeLoggedAnswer(JSON.parse(text) as KeptAnswer));
       // Its credits are released in the same transaction, because no gateway looks at a deleted session again.
       else if (kind === SECTION.deleted)
         deletion = [...releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Origin)];

@@ -1,9 +1,9 @@
-import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
-import type { Copies } from "../changes/copies.ts";
+import type { LocalCopies } from "../changes/copies.ts";
 import type { Entry } from "../changes/entries.ts";
 import type { Database } from "../database/database.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
@@ -17,7 +17,7 @@ export interface SharedLogsOptions {
   readonly database: Database;
   readonly fence: Fence;
   readonly changes: ChangeLog;
-  readonly copies: Pick<Copies, "subscribe">;
+  readonly copies: Pick<LocalCopies, "subscribe">;
   readonly local: LocalCopy;
   readonly disk: LocalDisk;
   readonly log: Logger;
@@ -115,7 +115,7 @@ export class SharedLogs {
       for (const sessionId of tick.removed) {
         Object.assign(this.#copies.get(sessionId) ?? {}, { isDeleted: true, tally: null });
         // Moves its files to the trash before its claim is released.
-        await local.applyJournal({ sessionId });
+        await local.applyWal({ sessionId });
       }
     } catch (error) {
       // The events may be stored, so they must neither be reported as failed nor be repeated. The next owner finds out.
@@ -142,7 +142,7 @@ export class SharedLogs {
     const { local } = this.#options;
     await local.release({ kind: "session", sessionId });
     await local.commit(encodeSections([{ kind: SECTION.deleted, tenantId, logId: sessionId, firstSeq: 0, payload: Buffer.alloc(0) }]));
-    await local.applyJournal({ sessionId });
+    await local.applyWal({ sessionId });
   }
 
   /** Removes the local copies of a tenant's logs. */

@@ -43,7 +43,7 @@ export class Membership {
   #watch = startDetector(performance.now());
   #confirmedAt = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
-  #beating: Promise<void> | null = null;
+  #sending: Promise<void> | null = null;
   #isStopped = false;
   #hasFailed = false;
 
@@ -100,7 +100,7 @@ export class Membership {
 
   /** Sends a heartbeat now. Resolves when `members` is current, or the heartbeat has failed. */
   async refresh(): Promise<void> {
-    await this.#beating;
+    await this.#sending;
     await this.#sendHeartbeatOnce();
   }
 
@@ -140,15 +140,15 @@ export class Membership {
 
   #sendHeartbeatOnce(): Promise<void> {
     if (this.#isStopped) return Promise.resolve();
-    this.#beating ??= this.#beat().finally(() => {
-      this.#beating = null;
+    this.#sending ??= this.#sendHeartbeat().finally(() => {
+      this.#sending = null;
       clearTimeout(this.#timer);
       if (!this.#isStopped) this.#timer = setTimeout(() => void this.#sendHeartbeatOnce(), heartbeatInterval(this.#options.takeoverMs));
     });
-    return this.#beating;
+    return this.#sending;
   }
 
-  async #beat(): Promise<void> {
+  async #sendHeartbeat(): Promise<void> {
     const { self, takeoverMs, fence, log } = this.#options;
     const sentAt = performance.now();
     let rows: (Member & Heartbeat)[];

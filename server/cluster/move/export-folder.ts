@@ -8,7 +8,7 @@ import { Layout } from "../../core/storage/layout.ts";
 import { projectSessions } from "../../core/storage/registry-projection.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { applySections, countQueuedTurns, createSession } from "../../core/storage/session-database.ts";
-import { Copies } from "../changes/copies.ts";
+import { LocalCopies } from "../changes/copies.ts";
 import { entriesOf, type StoredChange } from "../changes/entries.ts";
 import { loadSnapshot } from "../changes/snapshots.ts";
 import type { Query } from "../database/database.ts";
@@ -52,7 +52,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
 /** Builds the platform and the registries as a gateway does. No transaction is running, so a missing number never arrives. */
 async function exportDatabases(query: Query, layout: Layout, pool: DatabasePool): Promise<void> {
   const calls = databaseCalls(pool);
-  const copies = new Copies(
+  const copies = new LocalCopies(
     "",
     {
       write: async (call, request) => calls[call](request),

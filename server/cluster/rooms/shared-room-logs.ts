@@ -1,6 +1,6 @@
 import type { EventLog } from "../../../packages/event-log/event-log.ts";
-import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { Log } from "../../../packages/event-log/log.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import type { RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
 import type { OpenedLog, Pruning, RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";

@@ -74,8 +74,8 @@ test("a purge whose gateway leaves is completed by another, and leaves nothing i
   await a.cluster.claim({ key: "purge/acme", tenantId: "" });
   const { promise: reached, resolve } = Promise.withResolvers<void>();
   const { storage } = b.cluster;
-  const { emptyJournal } = storage;
-  storage.emptyJournal = async () => {
+  const { emptyWal } = storage;
+  storage.emptyWal = async () => {
     resolve();
     throw new Error("Not yet.");
   };
@@ -85,7 +85,7 @@ test("a purge whose gateway leaves is completed by another, and leaves nothing i
     .poll(async () => (await b.operator("GET", "tenants/acme")).body.purge)
     .toEqual({ step: "journal", error: expect.any(String) });
   await a.close();
-  storage.emptyJournal = emptyJournal;
+  storage.emptyWal = emptyWal;
   const others = [b, await start({ dataDir: a.dataDir })];
   await whenPurged(b.operator, "acme");
 

@@ -118,7 +118,7 @@ test("a journal that is shorter than its commits is an error", async () => {
   mkdirSync(layout.journal);
   writeFileSync(join(layout.journal, segmentName(0)), "");
   const applier = new LogApplier({ pool, layout, onFault: () => undefined });
-  expect(() => applier.ingest({ segment: 0, offset: 100 })).toThrow("The local copy of the journal is truncated.");
+  expect(() => applier.ingest({ segment: 0, offset: 100 })).toThrow("The local copy of the write-ahead log is truncated.");
 });
 
 test("checkpoints, a vacuum, a crowded pool and other connections of the gateway are not taken for damage", async () => {

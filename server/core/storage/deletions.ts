@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, renameSync } from "node:fs";
-import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
 import { BY_GATEWAY, type Origin } from "./journal-entry.ts";

@@ -20,12 +20,12 @@ export function storeAnswer({ userId, key, begunAt, status, headers, body }: Kep
 }
 
 /** Like `storeAnswer`, for an answer from the write-ahead log, which the registry may have already. */
-export function storeJournaledAnswer(answer: KeptAnswer): Statement {
+export function storeLoggedAnswer(answer: KeptAnswer): Statement {
   return { ...storeAnswer(answer), sql: STORE_FIRST };
 }
 
 /** Returns the answer to store for the result of a request; null if the request has no key. */
-export type Keep<Result> = (result: Result) => KeptAnswer | null;
+export type KeepAnswer<Result> = (result: Result) => KeptAnswer | null;
 
 /** For requests without a key. */
 export const keepNothing = (): null => null;

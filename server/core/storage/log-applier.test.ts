@@ -42,7 +42,7 @@ test("a segment that cannot be removed is reported, and does not affect sessions
   expect(stage.lastSeq(first)).toBe(2);
   expect(stage.lastSeq(second)).toBe(2);
   expect(stage.faults).toMatchObject([
-    { sessionId: "", error: { message: expect.stringMatching(/^Removing a segment of the journal failed: /) } },
+    { sessionId: "", error: { message: expect.stringMatching(/^Removing a segment of the write-ahead log failed: /) } },
   ]);
 });
 

@@ -1,15 +1,13 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
 import { damagedCopy, isDamage } from "./copy-watch.ts";
 import { openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { Deletions } from "./deletions.ts";
 import type { Fault } from "./fault.ts";
-import type { JournalPosition } from "./write-ahead-log.ts";
 import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
-import { JournalReader, type JournalSection } from "./wal-reader.ts";
 import type { Layout } from "./layout.ts";
 import { addToRegistered, type ProjectedSession, projectSessions, registeredSession } from "./registry-projection.ts";
 import { RoomApplier } from "./room-applier.ts";
@@ -25,11 +23,13 @@ import {
   type SessionRow,
 } from "./session-database.ts";
 import { hasUnstartedTurn } from "./session-entries.ts";
+import { WalReader, type WalSection } from "./wal-reader.ts";
+import type { WalPosition } from "./write-ahead-log.ts";
 
 /** Sections of a session that have not been applied to its database yet. */
 interface Backlog {
   tenantId: string;
-  sections: JournalSection[];
+  sections: WalSection[];
   /** Number of sections that the registry of the tenant includes. */
   registered: number;
   bytes: number;
@@ -73,7 +73,7 @@ export class LogApplier {
   readonly rooms: RoomApplier;
   readonly #pool: DatabasePool;
   readonly #layout: Layout;
-  readonly #journal: JournalReader;
+  readonly #wal: WalReader;
   readonly #deletions: Deletions;
   readonly #backlogs = new Map<string, Backlog>();
   #bytes = 0;
@@ -82,11 +82,15 @@ export class LogApplier {
     const { pool, layout, onFault } = options;
     this.#pool = pool;
     this.#layout = layout;
-    this.#journal = new JournalReader(layout.journal, ({ failure, message }) => {
-      onFault({ sessionId: "", tenantId: "", error: new StorageError(failure, `Removing a segment of the journal failed: ${message}`) });
+    this.#wal = new WalReader(layout.journal, ({ failure, message }) => {
+      onFault({
+        sessionId: "",
+        tenantId: "",
+        error: new StorageError(failure, `Removing a segment of the write-ahead log failed: ${message}`),
+      });
     });
     this.#deletions = new Deletions(options);
-    this.rooms = new RoomApplier(pool, layout, this.#journal);
+    this.rooms = new RoomApplier(pool, layout, this.#wal);
   }
 
   /** Number of bytes that have not been applied yet. */
@@ -101,16 +105,16 @@ export class LogApplier {
    */
   recover(mayDefer = false): { nextSegment: number; unreadableBytes: number; faults: Fault[] } {
     this.#deletions.recover();
-    const { sections, unreadableBytes } = this.#journal.recover();
+    const { sections, unreadableBytes } = this.#wal.recover();
     for (const section of sections) this.#add(section);
     const faults = mayDefer && this.#isCrowded && !this.#pool.hasCopies ? this.#applyToRegistries() : this.applyAll();
-    return { nextSegment: this.#journal.nextSegment, unreadableBytes, faults };
+    return { nextSegment: this.#wal.nextSegment, unreadableBytes, faults };
   }
 
   /** Call after the last commit. Removes the write-ahead log if it has been applied completely. */
   finish(): void {
     this.#deletions.stop();
-    this.#journal.finish();
+    this.#wal.finish();
   }
 
   /**
@@ -118,16 +122,16 @@ export class LogApplier {
    *
    * @throws StorageError if the write-ahead log cannot be read
    */
-  ingest(to: JournalPosition): void {
+  ingest(to: WalPosition): void {
     try {
-      for (const section of this.#journal.read(to)) this.#add(section);
+      for (const section of this.#wal.read(to)) this.#add(section);
     } catch (error) {
       const { failure, message } = toStorageError(error);
       const isLost = failure === "corrupt" || message.startsWith("ENOENT");
-      throw isLost && this.#layout.hasCopies ? damagedCopy("the journal", "is missing or damaged") : error;
+      throw isLost && this.#layout.hasCopies ? damagedCopy("the write-ahead log", "is missing or damaged") : error;
     }
     // A session whose copy lacks its last events would assign their numbers again.
-    if (this.#layout.hasCopies && !this.#journal.hasReached(to)) throw damagedCopy("the journal", "is truncated");
+    if (this.#layout.hasCopies && !this.#wal.hasReached(to)) throw damagedCopy("the write-ahead log", "is truncated");
   }
 
   /**
@@ -364,7 +368,7 @@ export class LogApplier {
     return { ...row, sessionId, queuedTurns: countQueuedTurns(this.#pool.get({ kind: "session", sessionId })) };
   }
 
-  #add(placed: JournalSection): void {
+  #add(placed: WalSection): void {
     const { section } = placed;
     if (section.kind === SECTION.roomEvents) {
       this.rooms.add(placed);
@@ -377,12 +381,12 @@ export class LogApplier {
       // Deletions recorded by version 0.1.0 have no origin.
       const origin = payload.length === 0 ? BY_GATEWAY : (JSON.parse(payload.toString("utf8")) as Origin);
       const sections = pending.map((earlier) => earlier.section);
-      this.#deletions.add(tenantId, sessionId, { origin, sections }, () => this.#journal.release([...pending, placed]));
+      this.#deletions.add(tenantId, sessionId, { origin, sections }, () => this.#wal.release([...pending, placed]));
       return;
     }
     if (this.#deletions.has(section.logId)) {
       // A write-ahead log that is read again contains events of the deleted session.
-      this.#journal.release([placed]);
+      this.#wal.release([placed]);
       return;
     }
     const backlog = this.#backlogs.get(section.logId) ?? {
@@ -399,11 +403,11 @@ export class LogApplier {
   }
 
   #release(sessionId: string): void {
-    this.#journal.release(this.#take(sessionId));
+    this.#wal.release(this.#take(sessionId));
   }
 
   /** Removes the pending events of a session from the backlog, and returns them. The write-ahead log keeps them until they are released. */
-  #take(sessionId: string): JournalSection[] {
+  #take(sessionId: string): WalSection[] {
     const backlog = this.#backlogs.get(sessionId);
     if (backlog === undefined) return [];
     this.#backlogs.delete(sessionId);

@@ -1,7 +1,7 @@
 import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { journalEntry, type Origin } from "./journal-entry.ts";
-import { type KeptAnswer, storeJournaledAnswer } from "./kept-answer.ts";
+import { type KeptAnswer, storeLoggedAnswer } from "./kept-answer.ts";
 import type { Statement } from "./requests.ts";
 import { addSection, isGap } from "./section-totals.ts";
 import { entriesOf, recordedEvents } from "./session-entries.ts";
@@ -89,7 +89,7 @@ function newEntries(
 
 /** Returns the statement that stores the answer in a section; none for other sections. */
 function answerOf({ kind, payload }: Section): Statement[] {
-  return kind === SECTION.answer ? [storeJournaledAnswer(JSON.parse(payload.toString("utf8")) as KeptAnswer)] : [];
+  return kind === SECTION.answer ? [storeLoggedAnswer(JSON.parse(payload.toString("utf8")) as KeptAnswer)] : [];
 }
 
 function insert(registry: OpenDatabase, statements: readonly Statement[]): void {

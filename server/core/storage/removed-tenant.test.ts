@@ -23,7 +23,7 @@ test("a tenant that was removed does not come back with the events that a killed
   const next = await openTestStorage(root);
   expect(existsSync(layout.tenant(TENANT))).toBe(false);
   expect(await next.storage.hydrate(TENANT, id)).toBeNull();
-  await next.storage.applyJournal({ tenantId: TENANT });
+  await next.storage.applyWal({ tenantId: TENANT });
   await next.close();
   expect(existsSync(layout.tenant(TENANT))).toBe(false);
   expect(next.faults).toEqual([]);

@@ -1,10 +1,10 @@
 import type { ChangeNotification } from "./change-notifications.ts";
 import type { DatabaseName, SchemaSteps } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
-import type { JournalPosition } from "./write-ahead-log.ts";
 import type { Folders } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
+import type { WalPosition } from "./write-ahead-log.ts";
 
 /** A SQL column value. */
 export type SqlValue = string | number | null;
@@ -29,7 +29,7 @@ export interface Change {
 export type ChangeOutcome = number[] | TransferredError;
 
 /** The database that events are applied to: that of a session, or the registry of a tenant. */
-export type JournalScope = { sessionId: string } | { tenantId: string };
+export type WalScope = { sessionId: string } | { tenantId: string };
 
 /** Calls to the writer thread, with their request and result types. */
 export interface WriterCalls {
@@ -40,27 +40,27 @@ export interface WriterCalls {
   /** Makes a change. Returns the rows that each of its statements returns. */
   transactAndRead: { request: Change; result: Record<string, SqlValue>[][] };
   /** Announces new commits in the write-ahead log. Returns whether the backlog is small enough for more. */
-  committed: { request: { position: JournalPosition }; result: boolean };
+  committed: { request: { position: WalPosition }; result: boolean };
   /** Applies a part of the backlog, so that other calls need not wait for all of it. Returns whether more commits may follow. */
   reduceBacklog: { request: Record<string, never>; result: boolean };
   /**
    * Applies the committed events to a database. Returns false if the disk is full; `query` and `events` of the writer include the events all the
    * same.
    */
-  applyJournal: { request: { position: JournalPosition; scope: JournalScope }; result: boolean };
+  applyWal: { request: { position: WalPosition; scope: WalScope }; result: boolean };
   /** Reads rows from the database of a session, including events that have not been applied. */
   query: { request: { sessionId: string; sql: string; params: readonly SqlValue[] }; result: Record<string, SqlValue>[] };
   /** Like `events` of the reader, but includes events that have not been applied. */
   events: { request: ReaderCalls["events"]["request"]; result: EventRun };
-  hydrate: { request: { position: JournalPosition; tenantId: string; sessionId: string }; result: HydratedSession | null };
+  hydrate: { request: { position: WalPosition; tenantId: string; sessionId: string }; result: HydratedSession | null };
   /** Applies the committed events of a tenant's rooms. */
-  applyRoomEvents: { request: { position: JournalPosition; tenantId: string }; result: null };
+  applyRoomEvents: { request: { position: WalPosition; tenantId: string }; result: null };
   /** Applies them, and opens the log of a room. */
-  openRoomLog: { request: { position: JournalPosition; tenantId: string; log: RoomLogRequest }; result: RoomLogState };
+  openRoomLog: { request: { position: WalPosition; tenantId: string; log: RoomLogRequest }; result: RoomLogState };
   /** Applies them, and closes their database. */
-  closeRooms: { request: { position: JournalPosition; tenantId: string }; result: null };
+  closeRooms: { request: { position: WalPosition; tenantId: string }; result: null };
   /** Applies all committed events, and closes some databases. */
-  release: { request: { position: JournalPosition; databases: readonly DatabaseName[] }; result: null };
+  release: { request: { position: WalPosition; databases: readonly DatabaseName[] }; result: null };
   /** Rewrites a database, so that its files hold nothing that was deleted. */
   vacuum: { request: { database: DatabaseName }; result: null };
   /** In a cluster: replaces the migrations of the platform and the registries, and applies them to all of these databases. */
@@ -76,9 +76,9 @@ export interface WriterCalls {
   /** In a cluster: closes copies, and removes their files. */
   remove: { request: { databases: readonly DatabaseName[] }; result: null };
   /** In a cluster: removes the database of a session, and drops its pending events. */
-  removeCopy: { request: { position: JournalPosition; sessionId: string }; result: null };
+  removeCopy: { request: { position: WalPosition; sessionId: string }; result: null };
   /** Applies all events, and closes all databases. */
-  close: { request: { position: JournalPosition }; result: null };
+  close: { request: { position: WalPosition }; result: null };
 }
 
 /** Consecutive events of a session log. */

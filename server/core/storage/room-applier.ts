@@ -1,11 +1,11 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
-import { decodeBatches, encodeSections } from "../../../packages/event-log/wal-format.ts";
 import { type StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { decodeBatches, encodeSections } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
-import type { JournalReader, JournalSection } from "./wal-reader.ts";
 import type { Layout } from "./layout.ts";
 import { applyRoomSection } from "./room-database.ts";
+import type { WalReader, WalSection } from "./wal-reader.ts";
 
 /**
  * Applies the events of rooms from the write-ahead log to the `rooms.db` of their tenants. A corrupt database does not block other tenants:
@@ -14,15 +14,15 @@ import { applyRoomSection } from "./room-database.ts";
 export class RoomApplier {
   readonly #pool: DatabasePool;
   readonly #layout: Layout;
-  readonly #journal: JournalReader;
+  readonly #wal: WalReader;
   /** Sections that have not been applied yet, by tenant. */
-  readonly #backlogs = new Map<string, JournalSection[]>();
+  readonly #backlogs = new Map<string, WalSection[]>();
   #bytes = 0;
 
-  constructor(pool: DatabasePool, layout: Layout, journal: JournalReader) {
+  constructor(pool: DatabasePool, layout: Layout, wal: WalReader) {
     this.#pool = pool;
     this.#layout = layout;
-    this.#journal = journal;
+    this.#wal = wal;
   }
 
   /** Number of bytes that have not been applied yet. */
@@ -30,7 +30,7 @@ export class RoomApplier {
     return this.#bytes;
   }
 
-  add(placed: JournalSection): void {
+  add(placed: WalSection): void {
     const { tenantId, payload } = placed.section;
     const backlog = this.#backlogs.get(tenantId);
     if (backlog === undefined) this.#backlogs.set(tenantId, [placed]);
@@ -69,7 +69,7 @@ export class RoomApplier {
   }
 
   /** Returns the number of sections that were written. */
-  #write(tenantId: string, database: OpenDatabase, backlog: readonly JournalSection[], deadline: number): number {
+  #write(tenantId: string, database: OpenDatabase, backlog: readonly WalSection[], deadline: number): number {
     this.#unpark(tenantId, database);
     if (backlog.length === 0) return 0;
     return database.transaction(() => {
@@ -81,7 +81,7 @@ export class RoomApplier {
     });
   }
 
-  #failed(tenantId: string, backlog: readonly JournalSection[], error: StorageError): StorageError {
+  #failed(tenantId: string, backlog: readonly WalSection[], error: StorageError): StorageError {
     if (error.failure === "full" || backlog.length === 0) return error;
     appendFileSync(this.#layout.parkedRoomEvents(tenantId), encodeSections(backlog.map(({ section }) => section)));
     this.#release(tenantId, backlog.length);
@@ -105,6 +105,6 @@ export class RoomApplier {
     this.#backlogs.delete(tenantId);
     if (backlog.length > 0) this.#backlogs.set(tenantId, backlog);
     for (const { section } of released) this.#bytes -= section.payload.length;
-    this.#journal.release(released);
+    this.#wal.release(released);
   }
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
-import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
+import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { headOf, parseEvent } from "../../../packages/rooms/src/core/events.ts";
 import type { IdentifiedEvent, RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";
 import type { OpenDatabase } from "./database-pool.ts";

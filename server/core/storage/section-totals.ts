@@ -1,5 +1,5 @@
-import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { frameAt } from "../../../packages/event-log/text-frame.ts";
+import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { eventTypeOf } from "../util/event-json.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "./session-totals.ts";
 

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import type { QueueUpdated } from "../../../generated/gateway/types.ts";
-import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "./accepted-turn.ts";
 import type { OpenDatabase } from "./database-pool.ts";
 import { addSection, isGap } from "./section-totals.ts";
@@ -81,7 +81,7 @@ function applyEvents(database: OpenDatabase, before: SessionTotals, section: Sec
   if (isGap(before.lastSeq, section)) {
     throw new StorageError(
       "corrupt",
-      `Events are missing: the log ends at ${before.lastSeq}, and the journal continues at ${section.firstSeq}.`,
+      `Events are missing: the log ends at ${before.lastSeq}, and the write-ahead log continues at ${section.firstSeq}.`,
     );
   }
   const rows = new EventInserter(database);

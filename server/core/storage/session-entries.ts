@@ -1,6 +1,6 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
-import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import { frameAt } from "../../../packages/event-log/text-frame.ts";
+import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import { eventTypeOf } from "../util/event-json.ts";
 import type { AcceptedTurn } from "./accepted-turn.ts";
 import { BY_GATEWAY, type EntryDraft, journalEntry, type Origin } from "./journal-entry.ts";

@@ -1,7 +1,7 @@
-import { Journal } from "./write-ahead-log.ts";
 import { type Folders, Layout } from "./layout.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
 import { type FaultListener, ThreadClient } from "./thread-client.ts";
+import { WriteAheadLog } from "./write-ahead-log.ts";
 
 /** Share of the open databases available to the writer thread. The reader thread gets the rest. */
 const WRITER_SHARE = 0.75;
@@ -18,7 +18,7 @@ export interface StorageParts {
   readonly layout: Layout;
   readonly writer: ThreadClient<WriterCalls>;
   readonly reader: ThreadClient<ReaderCalls>;
-  readonly journal: Journal;
+  readonly wal: WriteAheadLog;
   readonly onFault: FaultListener;
   /** Called with each tenant whose journal has new entries. */
   readonly entryListeners: Set<(tenantId: string) => void>;
@@ -48,8 +48,8 @@ export async function startStorage({
   );
   try {
     const { nextSegment, unreadableBytes } = await writer.call("recover", {});
-    const journal = await Journal.open(layout.journal, nextSegment);
-    return { parts: { layout, writer, reader, journal, onFault, entryListeners }, unreadableBytes };
+    const wal = await WriteAheadLog.open(layout.journal, nextSegment);
+    return { parts: { layout, writer, reader, wal, onFault, entryListeners }, unreadableBytes };
   } catch (error) {
     await Promise.all([writer.terminate(), reader.terminate()]);
     throw error;

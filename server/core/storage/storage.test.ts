@@ -12,7 +12,7 @@ import { openTestStorage, registerSession, storedEvents } from "./testing/test-s
 const state = { type: "session_state", status: "activating", previous: "inactive" } as const;
 const delta = (text: string) => ({ type: "text_delta", turnId: "11111111-1111-4111-8111-111111111111", text }) as const;
 
-test("applyJournal writes committed events to the session database, in order and as published", async () => {
+test("applyWal writes committed events to the session database, in order and as published", async () => {
   const { storage, log, published } = await openTestStorage();
   const { id } = await registerSession(storage);
   const session = new SessionLog(log, "acme", id, 0);
@@ -45,7 +45,7 @@ test("the row in the registry is updated from the log", async () => {
     usage: { inputTokens: 3, outputTokens: 4, cost: { amount: "0.10", currency: "USD" } },
   });
   await session.whenCommitted(2);
-  await storage.applyJournal({ tenantId: "acme" });
+  await storage.applyWal({ tenantId: "acme" });
   const [row] = await storage.query<Record<string, unknown>>({ kind: "registry", tenantId: "acme" }, "SELECT * FROM sessions", []);
   expect(row).toMatchObject({
     status: "activating",
@@ -155,7 +155,7 @@ test("a deleted session that cannot be removed from the registry does not affect
   await otherLog.whenCommitted(1);
   expect(await storedEvents(first.storage, early.id)).toHaveLength(2);
   expect(await storedEvents(first.storage, other.id)).toHaveLength(1);
-  await expect(first.storage.applyJournal({ sessionId: deleted.id })).rejects.toThrow("not this one");
+  await expect(first.storage.applyWal({ sessionId: deleted.id })).rejects.toThrow("not this one");
   expect(await first.storage.hydrate("acme", deleted.id)).toBeNull();
   expect(first.faults).toMatchObject([
     { sessionId: deleted.id, tenantId: "acme", error: { message: expect.stringContaining("not this one") } },
@@ -184,12 +184,12 @@ test("an unreadable journal is reported once, and its events are available once 
   await expect.poll(() => faults).toHaveLength(1);
   session.append(delta("more"));
   await session.whenCommitted(2);
-  await expect(storage.applyJournal({ sessionId: id })).rejects.toThrow("ENOENT");
+  await expect(storage.applyWal({ sessionId: id })).rejects.toThrow("ENOENT");
   await storage.check(false).catch(() => undefined);
   await rename(`${journal}.aside`, journal);
   expect(await storedEvents(storage, id)).toHaveLength(2);
   expect(faults).toMatchObject([
-    { sessionId: "", tenantId: "", error: { message: expect.stringMatching(/Applying the journal failed: ENOENT/) } },
+    { sessionId: "", tenantId: "", error: { message: expect.stringMatching(/Applying the write-ahead log failed: ENOENT/) } },
   ]);
 });
 
@@ -214,7 +214,7 @@ test("a corrupt session database is reported, its events are parked, and other s
   brokenLog.append(state);
   healthyLog.append(state);
   await brokenLog.whenCommitted(1);
-  await expect(first.storage.applyJournal({ sessionId: broken.id })).rejects.toMatchObject({ failure: "corrupt" });
+  await expect(first.storage.applyWal({ sessionId: broken.id })).rejects.toMatchObject({ failure: "corrupt" });
   expect(await storedEvents(first.storage, healthy.id)).toHaveLength(1);
   await expect(first.storage.hydrate("acme", broken.id)).rejects.toMatchObject({ failure: "corrupt" });
   // After manual repair, the parked events are applied.
@@ -274,7 +274,7 @@ test("a log that is shorter than in the registry starts a new epoch", async () =
   const session = new SessionLog(first.log, "acme", id, 0);
   session.append(state);
   await session.whenCommitted(1);
-  await first.storage.applyJournal({ sessionId: id });
+  await first.storage.applyWal({ sessionId: id });
   await first.close();
   await rm(new Layout(first.root).session(id), { recursive: true });
   const second = await openTestStorage(first.root);

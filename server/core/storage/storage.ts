@@ -1,18 +1,18 @@
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { NotificationListener, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
-import type { Journal, JournalPosition } from "./write-ahead-log.ts";
 import { type Layout, segmentNumber } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
-import type { Change, EventRun, JournalScope, ReaderCalls, SqlValue, Statement, WriterCalls } from "./requests.ts";
+import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
 import { type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
+import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";
 
 /** Number of committed bytes after which the writer thread is notified at once. */
 const NOTICE_BYTES = 1024 * 1024;
@@ -29,12 +29,12 @@ export class Storage {
   readonly layout: Layout;
   /** The logs of sessions. */
   readonly sessionEvents: EventSource = {
-    applyJournal: ({ logId }) => this.applyJournal({ sessionId: logId }),
+    applyWal: ({ logId }) => this.applyWal({ sessionId: logId }),
     events: ({ logId, ...range }) => this.events({ sessionId: logId, ...range }),
   };
   readonly #writer: ThreadClient<WriterCalls>;
   readonly #reader: ThreadClient<ReaderCalls>;
-  readonly #journal: Journal;
+  readonly #wal: WriteAheadLog;
   readonly #changes = new ChangeQueue(
     (changes) => this.#writer.call("transact", { changes }),
     (change) => this.changed(change, true),
@@ -55,12 +55,12 @@ export class Storage {
   /** Settles when the latest write to the write-ahead log has ended. */
   #writing: Promise<unknown> = Promise.resolve();
 
-  protected constructor({ layout, writer, reader, journal, onFault, entryListeners }: StorageParts) {
+  protected constructor({ layout, writer, reader, wal, onFault, entryListeners }: StorageParts) {
     this.#entryListeners = entryListeners;
     this.layout = layout;
     this.#writer = writer;
     this.#reader = reader;
-    this.#journal = journal;
+    this.#wal = wal;
     this.#onFault = onFault;
   }
 
@@ -78,7 +78,7 @@ export class Storage {
    */
   async commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
-    const payloads = await this.#inTurn(() => this.#journal.append(drafts));
+    const payloads = await this.#inTurn(() => this.#wal.append(drafts));
     for (const payload of payloads) this.#unannounced += payload.length;
     this.#notifySoon();
     return payloads;
@@ -87,7 +87,7 @@ export class Storage {
   /** Like `commit`, for a batch that is encoded. Calls may overlap. */
   protected async commitEncoded(batch: Buffer): Promise<void> {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
-    await this.#inTurn(() => this.#journal.appendEncoded(batch));
+    await this.#inTurn(() => this.#wal.appendEncoded(batch));
     this.#unannounced += batch.length;
     this.#notifySoon();
   }
@@ -104,8 +104,8 @@ export class Storage {
    * Applies the committed events to the database of a session or to the registry of a tenant, so that `query` and `events` include them.
    * For a session, this also holds while the disk is full. The registry has no current `queued_turns`.
    */
-  async applyJournal(scope: JournalScope): Promise<void> {
-    const isApplied = await this.write("applyJournal", { position: this.position, scope });
+  async applyWal(scope: WalScope): Promise<void> {
+    const isApplied = await this.write("applyWal", { position: this.position, scope });
     if (!("sessionId" in scope)) return;
     if (isApplied) this.#unapplied.delete(scope.sessionId);
     else this.#unapplied.add(scope.sessionId);
@@ -169,7 +169,7 @@ export class Storage {
     return (await this.#readSession(sessionId, read, () => this.write("query", { sessionId, sql, params }))) as Row[];
   }
 
-  /** Reads consecutive events of a session log. Call `applyJournal` first. */
+  /** Reads consecutive events of a session log. Call `applyWal` first. */
   events(request: ReaderCalls["events"]["request"]): Promise<EventRun> {
     return this.#readSession(
       request.sessionId,
@@ -237,12 +237,13 @@ export class Storage {
    *
    * @throws StorageError if some of it cannot be applied, for example because the disk is full
    */
-  async emptyJournal(): Promise<void> {
-    await this.#inTurn(() => this.#journal.beginSegment());
+  async emptyWal(): Promise<void> {
+    await this.#inTurn(() => this.#wal.beginSegment());
     const { segment } = this.position;
     await this.releaseAll([]);
     const isLeft = (name: string) => (segmentNumber(name) ?? segment) < segment;
-    if ((await readdir(this.layout.journal)).some(isLeft)) throw new StorageError("failed", "Events in the journal could not be applied.");
+    if ((await readdir(this.layout.journal)).some(isLeft))
+      throw new StorageError("failed", "Events in the write-ahead log could not be applied.");
   }
 
   /**
@@ -263,7 +264,7 @@ export class Storage {
     clearTimeout(this.#noticeTimer);
     // The last connection to a database must be the writer's: it removes the write-ahead log, which a reader cannot do.
     await this.#reader.call("close", {});
-    await this.#journal.close();
+    await this.#wal.close();
     await this.write("close", { position: this.position });
     await Promise.all([this.#writer.terminate(), this.#reader.terminate()]);
   }
@@ -285,8 +286,8 @@ export class Storage {
     return written;
   }
 
-  protected get position(): JournalPosition {
-    return this.#journal.position;
+  protected get position(): WalPosition {
+    return this.#wal.position;
   }
 
   #notifySoon(): void {
@@ -323,7 +324,7 @@ export class Storage {
   /** Reports that the writer thread could not read the write-ahead log. Every commit repeats the error, so it is reported only once. */
   #onNotified(error: StorageError | undefined): void {
     if (error !== undefined && error.message !== this.#lastError) {
-      const message = `Applying the journal failed: ${error.message}`;
+      const message = `Applying the write-ahead log failed: ${error.message}`;
       this.#onFault({ sessionId: "", tenantId: "", error: { failure: error.failure, message } });
     }
     this.#lastError = error?.message ?? "";

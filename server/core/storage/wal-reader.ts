@@ -1,19 +1,19 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeBatches, type Section } from "../../../packages/event-log/wal-format.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import type { JournalPosition } from "./write-ahead-log.ts";
+import { decodeBatches, type Section } from "../../../packages/event-log/wal-format.ts";
 import { segmentName, segmentNumber } from "./layout.ts";
+import type { WalPosition } from "./write-ahead-log.ts";
 
 /** A section and the number of its segment. */
-export interface JournalSection {
+export interface WalSection {
   section: Section;
   segment: number;
 }
 
 /** Content of the write-ahead log at the start of the process. */
-export interface RecoveredJournal {
-  sections: JournalSection[];
+export interface RecoveredWal {
+  sections: WalSection[];
   /** Number of bytes that could not be decoded: an unacknowledged commit, or corruption. */
   unreadableBytes: number;
 }
@@ -21,10 +21,10 @@ export interface RecoveredJournal {
 const READ_BYTES = 4 * 1024 * 1024;
 
 /** Reads the write-ahead log while it is being written. Removes a segment once it is complete and all of its sections were released. */
-export class JournalReader {
+export class WalReader {
   readonly #folder: string;
   readonly #onRemoveError: (error: StorageError) => void;
-  #position: JournalPosition = { segment: 0, offset: 0 };
+  #position: WalPosition = { segment: 0, offset: 0 };
   readonly #references = new Map<number, number>();
 
   /** @param onRemoveError called when a segment cannot be removed */
@@ -44,9 +44,9 @@ export class JournalReader {
    * Reads what earlier processes have left in the write-ahead log. Corrupt batches, which a power failure can cause, are saved to a
    * `.damaged` file for inspection.
    */
-  recover(): RecoveredJournal {
+  recover(): RecoveredWal {
     const segments = this.segments();
-    const sections: JournalSection[] = [];
+    const sections: WalSection[] = [];
     let unreadableBytes = 0;
     for (const segment of segments) {
       const path = join(this.#folder, segmentName(segment));
@@ -71,7 +71,7 @@ export class JournalReader {
    *
    * @throws StorageError if the write-ahead log cannot be read
    */
-  *read(to: JournalPosition): Generator<JournalSection> {
+  *read(to: WalPosition): Generator<WalSection> {
     while (this.#position.segment < to.segment) {
       yield* this.#readSegment(Number.POSITIVE_INFINITY);
       const finished = this.#position.segment;
@@ -82,7 +82,7 @@ export class JournalReader {
   }
 
   /** Whether `read` has got as far as a position. It stops early at a segment that was truncated. */
-  hasReached({ segment, offset }: JournalPosition): boolean {
+  hasReached({ segment, offset }: WalPosition): boolean {
     return this.#position.segment > segment || (this.#position.segment === segment && this.#position.offset >= offset);
   }
 
@@ -94,14 +94,14 @@ export class JournalReader {
   }
 
   /** Releases sections that are no longer needed. */
-  release(sections: readonly JournalSection[]): void {
+  release(sections: readonly WalSection[]): void {
     for (const { segment } of sections) {
       this.#references.set(segment, (this.#references.get(segment) ?? 0) - 1);
       this.#removeIfDone(segment);
     }
   }
 
-  *#readSegment(to: number): Generator<JournalSection> {
+  *#readSegment(to: number): Generator<WalSection> {
     const { segment } = this.#position;
     let { offset } = this.#position;
     if (to <= offset) return;
@@ -114,7 +114,7 @@ export class JournalReader {
         for (const section of decoded.sections) yield this.#reference(section, segment);
         offset += decoded.bytes;
         this.#position = { segment, offset };
-        if (decoded.damaged) throw new StorageError("corrupt", `The journal is corrupt at byte ${offset} of segment ${segment}.`);
+        if (decoded.damaged) throw new StorageError("corrupt", `The write-ahead log is corrupt at byte ${offset} of segment ${segment}.`);
         if (decoded.bytes > 0) continue;
         if (length < piece.length) break;
         // The batch is larger than the buffer.
@@ -125,7 +125,7 @@ export class JournalReader {
     }
   }
 
-  #reference(section: Section, segment: number): JournalSection {
+  #reference(section: Section, segment: number): WalSection {
     this.#references.set(segment, (this.#references.get(segment) ?? 0) + 1);
     return { section, segment };
   }

@@ -1,14 +1,14 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
-import { encodeBatch, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { encodeBatch, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { segmentName } from "./layout.ts";
 
 /** Size at which a segment is closed. It is removed once it has been applied to the session databases. */
 const SEGMENT_BYTES = 64 * 1024 * 1024;
 
 /** Position in the write-ahead log. */
-export interface JournalPosition {
+export interface WalPosition {
   segment: number;
   offset: number;
 }
@@ -19,7 +19,7 @@ export interface JournalPosition {
  *
  * Writes use the thread pool, so that a slow disk does not block the event loop.
  */
-export class Journal {
+export class WriteAheadLog {
   readonly #folder: string;
   #file: FileHandle;
   #segment: number;
@@ -34,11 +34,11 @@ export class Journal {
   }
 
   /** Creates a new segment. The folder must exist. */
-  static async open(folder: string, segment: number): Promise<Journal> {
-    return new Journal(folder, await create(folder, segment), segment);
+  static async open(folder: string, segment: number): Promise<WriteAheadLog> {
+    return new WriteAheadLog(folder, await create(folder, segment), segment);
   }
 
-  get position(): JournalPosition {
+  get position(): WalPosition {
     return { segment: this.#segment, offset: this.#offset };
   }
 

@@ -58,7 +58,7 @@ serveCalls<WriterCalls>(
       // What could not be applied is retried in the background.
       return faults.length > 0 || applier.backlogBytes <= BACKLOG_BYTES;
     },
-    applyJournal({ position, scope }: WriterCalls["applyJournal"]["request"]) {
+    applyWal({ position, scope }: WriterCalls["applyWal"]["request"]) {
       applier.ingest(position);
       if ("sessionId" in scope) {
         // The reader thread is next, and would take a missing copy for an empty log.

@@ -14,7 +14,7 @@ import { type TurnEnd, TurnFollower } from "./turn-follower.ts";
 export interface LocalTurnOptions {
   readonly turns: Pick<TurnsService, "runTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-  readonly storage: Pick<Storage, "applyJournal" | "query" | "transact">;
+  readonly storage: Pick<Storage, "applyWal" | "query" | "transact">;
   readonly log: Logger;
 }
 

@@ -15,7 +15,7 @@ const READ_END = `SELECT json FROM events
 export interface TurnFollowerOptions {
   readonly session: SessionRuntime;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-  readonly storage: Pick<Storage, "applyJournal" | "query">;
+  readonly storage: Pick<Storage, "applyWal" | "query">;
   /** Receives the credits that a turn has cost so far, whether or not they are charged. */
   readonly onSpent: (turnId: string, credits: string) => void;
 }
@@ -90,7 +90,7 @@ export class TurnFollower implements Subscriber {
   async #read(turnId: string): Promise<TurnEnd | null> {
     const { session, storage } = this.#options;
     const { id: sessionId } = session.record;
-    await storage.applyJournal({ sessionId });
+    await storage.applyWal({ sessionId });
     const [row] = await storage.query<{ json: string }>({ kind: "session", sessionId }, READ_END, [turnId]);
     return row === undefined ? null : (JSON.parse(row.json) as TurnEnd);
   }

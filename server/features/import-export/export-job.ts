@@ -86,7 +86,7 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
     await directory.recovery.complete(tenantId, live);
     const ids = batch.map(({ id }) => id);
-    await Promise.all(ids.map((id) => storage.applyJournal({ sessionId: id }).catch(unlessCorrupt)));
+    await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
     const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
     return thread("addSessions", (await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)])).map(fromRow));
   };

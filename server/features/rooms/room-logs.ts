@@ -1,10 +1,10 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { EventLog } from "../../../packages/event-log/event-log.ts";
-import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { Log } from "../../../packages/event-log/log.ts";
 import type { LogBroadcaster } from "../../../packages/event-log/log-broadcaster.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { textFrames } from "../../../packages/event-log/text-frame.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { ANY_EVENT, definitionOf, type RoomDefinition, storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
 import { headOf, seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../../packages/rooms/src/core/storage.ts";
@@ -54,7 +54,7 @@ export class RoomLogs implements RoomStorage {
   readonly #tenantId: string;
   protected readonly database: DatabaseName;
   readonly events: EventSource = {
-    applyJournal: () => this.#apply(),
+    applyWal: () => this.#apply(),
     events: async (request) => {
       const { texts, stoppedAt } = await this.#read(request);
       return { frames: textFrames(texts), count: texts.length, lastSeq: stoppedAt ?? request.untilSeq };

@@ -9,7 +9,7 @@ import { RepeatedTask } from "./repeated-task.ts";
 import type { Sources } from "./sources.ts";
 
 export interface TenantIndexerOptions {
-  readonly storage: Pick<Storage, "layout" | "query" | "transact" | "applyJournal">;
+  readonly storage: Pick<Storage, "layout" | "query" | "transact" | "applyWal">;
   readonly thread: LazyThread<IndexCalls>;
   readonly sources: Pick<Sources, "load">;
   /** Null if none is configured. */
@@ -74,7 +74,7 @@ export class TenantIndexer {
 
   /** Updates the index for a search. Waits only briefly. Returns whether it has everything that was committed before the call. */
   async catchUp(): Promise<boolean> {
-    await this.#options.storage.applyJournal({ tenantId: this.#tenantId });
+    await this.#options.storage.applyWal({ tenantId: this.#tenantId });
     const { newest } = await this.#state();
     if (this.#reached?.isSettled === true && this.#reached.sequence === newest && this.#exists) return true;
     const patience = Promise.withResolvers<void>();
@@ -175,10 +175,10 @@ export class TenantIndexer {
     const { storage, warn } = this.#options;
     for (const sessionId of sessionIds) {
       if (this.#isStopped) break;
-      await storage.applyJournal({ sessionId }).catch((error: unknown) => {
+      await storage.applyWal({ sessionId }).catch((error: unknown) => {
         // The session is intact, and must not be left out of the index.
         if (error instanceof StorageError && error.failure === "away") throw error;
-        warn(this.#tenantId, sessionId, "applying the journal failed", error);
+        warn(this.#tenantId, sessionId, "applying the write-ahead log failed", error);
       });
     }
     return sessionIds;

@@ -7,10 +7,10 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { ChangeRecorder } from "./change-recorder.ts";
+import { inTime, unavailable } from "./config-errors.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import type { OpenStore } from "./open-store.ts";
 import type { OwnConcordance } from "./own-concordance.ts";
-import { inTime, unavailable } from "./config-errors.ts";
 import type { ConnectStore } from "./store-connection.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 

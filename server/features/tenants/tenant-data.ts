@@ -45,7 +45,7 @@ export class TenantData {
    */
   async removeCommits(tenantId: string): Promise<void> {
     const { storage } = this.#options;
-    await storage.emptyJournal();
+    await storage.emptyWal();
     // Copies of damaged commits, which are kept for inspection.
     for (const name of (await readdir(storage.layout.journal)).filter((file) => file.endsWith(".damaged"))) {
       const path = join(storage.layout.journal, name);

@@ -5,7 +5,7 @@ import {
   type EndpointHealth,
   FAILING_MS,
   FAILURES_BEFORE_REST,
-  FIRST_REST_MS,
+  FIRST_COOLDOWN_MS,
   MAX_COOLDOWN_MS,
   MAX_RETRY_AFTER_MS,
 } from "./endpoint-health.ts";
@@ -25,14 +25,14 @@ test("an endpoint enters a cooldown after five failures in a row, each time twic
     now = health.cooldownUntil ?? now + 1;
   }
   const minutes = [1, 2, 4, 8, 16, 32, 60, 60, 60];
-  expect(rests).toEqual([null, null, null, null, ...minutes.map((count) => count * FIRST_REST_MS)]);
+  expect(rests).toEqual([null, null, null, null, ...minutes.map((count) => count * FIRST_COOLDOWN_MS)]);
   expect(rests.at(-1)).toBe(MAX_COOLDOWN_MS);
   expect(health.failingSince).toBe(1000);
 });
 
 test("requests that were on their way when a rest began do not make it longer", () => {
   const resting = afterFailure({ failures: 4, failingSince: 1, cooldownUntil: null }, failure(1000), 2000);
-  expect(resting.cooldownUntil).toBe(2000 + FIRST_REST_MS);
+  expect(resting.cooldownUntil).toBe(2000 + FIRST_COOLDOWN_MS);
   expect(afterFailure(resting, failure(1500), 3000)).toMatchObject({ failures: 5, cooldownUntil: resting.cooldownUntil });
 });
 

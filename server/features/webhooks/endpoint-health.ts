@@ -3,7 +3,7 @@ import type { EndpointAnswer } from "./endpoint-client.ts";
 /** Number of failures in a row after which an endpoint enters a cooldown. */
 export const FAILURES_BEFORE_REST = 5;
 /** Duration of the first rest, in ms. Each failure after a rest doubles it. */
-export const FIRST_REST_MS = 60_000;
+export const FIRST_COOLDOWN_MS = 60_000;
 export const MAX_COOLDOWN_MS = 3_600_000;
 /** Time without a success after which a webhook is disabled, in ms. */
 export const FAILING_MS = 3 * 86_400_000;
@@ -37,7 +37,7 @@ export function afterFailure(
   const isCounted = health.cooldownUntil === null || at >= health.cooldownUntil;
   const failures = health.failures + (isCounted ? 1 : 0);
   const doublings = failures - FAILURES_BEFORE_REST;
-  const rest = isCounted && doublings >= 0 ? now + Math.min(MAX_COOLDOWN_MS, FIRST_REST_MS * 2 ** doublings) : 0;
+  const rest = isCounted && doublings >= 0 ? now + Math.min(MAX_COOLDOWN_MS, FIRST_COOLDOWN_MS * 2 ** doublings) : 0;
   const asked = retryAt === null ? 0 : Math.min(retryAt, now + MAX_RETRY_AFTER_MS);
   const cooldownUntil = Math.max(health.cooldownUntil ?? 0, rest, asked);
   return { failures, failingSince, cooldownUntil: cooldownUntil === 0 ? null : cooldownUntil, disabled };

@@ -107,7 +107,7 @@ export class FilesService implements FilesHandlers<Call> {
 
   async #query<Row>(session: SessionRef, sql: string, params: string[]): Promise<Row[]> {
     const sessionId = session.record.id;
-    await this.#storage.applyJournal({ sessionId });
+    await this.#storage.applyWal({ sessionId });
     return this.#storage.query<Row>({ kind: "session", sessionId }, sql, params);
   }
 

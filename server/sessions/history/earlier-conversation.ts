@@ -16,10 +16,10 @@ const COSTS = `
 
 /** The conversation of a session without the running turn. */
 export class EarlierConversation implements Conversation {
-  readonly #storage: Pick<Storage, "applyJournal" | "query" | "layout">;
+  readonly #storage: Pick<Storage, "applyWal" | "query" | "layout">;
   readonly #sessionId: string;
 
-  constructor(storage: Pick<Storage, "applyJournal" | "query" | "layout">, sessionId: string) {
+  constructor(storage: Pick<Storage, "applyWal" | "query" | "layout">, sessionId: string) {
     this.#storage = storage;
     this.#sessionId = sessionId;
   }
@@ -61,7 +61,7 @@ export class EarlierConversation implements Conversation {
 
   async #upToDate(): Promise<Query> {
     const sessionId = this.#sessionId;
-    await this.#storage.applyJournal({ sessionId });
+    await this.#storage.applyWal({ sessionId });
     return (sql, params) => this.#storage.query({ kind: "session", sessionId }, sql, params);
   }
 }

@@ -87,7 +87,7 @@ export class HistoryService implements HistoryHandlers<Call> {
     const sessionId = session.record.id;
     const lastSeq = session.log.committedSeq;
     if (afterSeq >= lastSeq) return { texts: [], reached: afterSeq, lastSeq, hasMore: false };
-    await this.#storage.applyJournal({ sessionId });
+    await this.#storage.applyWal({ sessionId });
     const request = { sessionId, afterSeq, untilSeq: lastSeq, maxBytes: LIMITS.eventsPageBytes, maxCount: limit };
     const run = await this.#storage.events(request);
     // Callers that read page after page would never end.
@@ -99,7 +99,7 @@ export class HistoryService implements HistoryHandlers<Call> {
 
   async #upToDate(session: SessionRef): Promise<Query> {
     const sessionId = session.record.id;
-    await this.#storage.applyJournal({ sessionId });
+    await this.#storage.applyWal({ sessionId });
     return (sql, params) => this.#storage.query({ kind: "session", sessionId }, sql, params);
   }
 }

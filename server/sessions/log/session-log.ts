@@ -1,7 +1,7 @@
 import { type DurableEventBody, logHead, serializeDurable } from "../../../generated/gateway/serializers.ts";
 import type { EventLog } from "../../../packages/event-log/event-log.ts";
-import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { Log } from "../../../packages/event-log/log.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";

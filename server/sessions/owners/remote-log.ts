@@ -67,7 +67,7 @@ export class RemoteLog {
     const { signal } = this.#left;
     const untilSeq = await sessions.awaitEvents({ ...key, afterSeq: this.committedSeq }, signal);
     if (untilSeq <= this.committedSeq) return;
-    await events.applyJournal({ logId });
+    await events.applyWal({ logId });
     while (this.committedSeq < untilSeq && !signal.aborted) {
       const afterSeq = this.committedSeq;
       const { frames, lastSeq } = await events.events({ logId, afterSeq, untilSeq, ...PAGE });

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SessionRewound } from "../../../generated/gateway/types.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type Keep, keepNothing } from "../../core/storage/kept-answer.ts";
+import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
@@ -34,7 +34,11 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   }
 
   /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
-  async rewindSession({ type, sessionId, turnId: given }: RewindSessionReceived, call: SessionCall, keep: Keep<string> = keepNothing) {
+  async rewindSession(
+    { type, sessionId, turnId: given }: RewindSessionReceived,
+    call: SessionCall,
+    keep: KeepAnswer<string> = keepNothing,
+  ) {
     const turnId = canonicalId(given);
     const { session, membership } = call;
     // Check it first, so that the agent is not shut down in vain.
@@ -75,7 +79,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
    * @param keep returns the answer to store with the change, by this number; null if the request has no key
    * @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE, TURN_IN_PROGRESS, SESSION_ARCHIVED
    */
-  async restoreVersion(given: string, iteration: number, call: SessionCall, keep: Keep<number> = keepNothing): Promise<number> {
+  async restoreVersion(given: string, iteration: number, call: SessionCall, keep: KeepAnswer<number> = keepNothing): Promise<number> {
     const { session, membership } = call;
     const path = normalizePath(given);
     let newest = iteration;
@@ -109,7 +113,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   /** @throws GatewayError NOT_FOUND if the conversation has no such turn */
   async #startOf(turnId: string, { record: { id: sessionId }, log }: SessionRuntime): Promise<{ query: Query; start: TurnStart }> {
     const { storage } = this.#options;
-    await storage.applyJournal({ sessionId });
+    await storage.applyWal({ sessionId });
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const start = log.committedSeq === 0 ? null : await startOfTurn(query, turnId);
     if (start === null) throw new GatewayError("NOT_FOUND", "The conversation has no such turn.", { sessionId });

@@ -68,7 +68,7 @@ export interface HttpServerOptions {
 }
 
 /** Per-request state. */
-interface Visit {
+interface RequestState {
   readonly takesBody: boolean;
   caller: Authenticated | null;
   readonly response: OpenResponse;
@@ -78,7 +78,7 @@ interface Visit {
 }
 
 /** State of each request that is being handled. */
-type Visits = WeakMap<FastifyRequest, Visit>;
+type RequestStates = WeakMap<FastifyRequest, RequestState>;
 
 /** Replaces Fastify's schema compilers, as no route has a schema. Saves loading 110 modules at startup. */
 const NO_SCHEMA_COMPILERS = { buildValidator: withoutSchemas, buildSerializer: withoutSchemas };
@@ -91,10 +91,10 @@ function withoutSchemas(): never {
 export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   const { origins, proxies } = options;
   const cors = new CorsPolicy(origins);
-  const visits: Visits = new WeakMap();
+  const states: RequestStates = new WeakMap();
   const refuse = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => {
     const unrouted = () => options.log.child({ requestId: request.id, method: request.method });
-    sendProblem(error, request, reply, visits.get(request)?.log ?? unrouted);
+    sendProblem(error, request, reply, states.get(request)?.log ?? unrouted);
   };
   const app = Fastify({
     serverFactory: (handler) => {
@@ -137,14 +137,14 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body, done) => {
     // An empty body in chunks is recognized only here.
-    if (body.length === 0 && visits.get(request)?.takesBody === false) return done(null, undefined);
+    if (body.length === 0 && states.get(request)?.takesBody === false) return done(null, undefined);
     const value = parseJson(body as Buffer);
     if (value instanceof GatewayError) done(value);
     else done(null, value);
   });
   app.setErrorHandler((error, request, reply) => refuse(error as FastifyError, request, reply));
   app.setNotFoundHandler((request, reply) => refuse(nothingHere(), request, reply));
-  for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, visits, options);
+  for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, states, options);
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.log);
   addConsole(app, options);
   addFavicon(app);
@@ -164,47 +164,47 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       // Under a path prefix the host is shared, and its subdomains may still need plain HTTP.
       strictTransportSecurity: { includeSubDomains: false },
     });
-    for (const row of ROUTES.filter((one) => one.authenticated && !isUpload(one))) addRoute(api, row, visits, options);
+    for (const row of ROUTES.filter((one) => one.authenticated && !isUpload(one))) addRoute(api, row, states, options);
     await api.register(async (uploads) => {
       // The pipeline reads the body, after it has authorized the caller.
       uploads.removeAllContentTypeParsers();
       uploads.addContentTypeParser("*", (_request, _payload, done) => done(null));
-      for (const row of ROUTES.filter(isUpload)) addRoute(uploads, row, visits, options);
+      for (const row of ROUTES.filter(isUpload)) addRoute(uploads, row, states, options);
     });
     addAcp(api, { binding: options.acp, refuse, onOutcome: options.onOutcome });
   });
   return app;
 }
 
-function addRoute(app: FastifyInstance, row: RouteRow, visits: Visits, options: HttpServerOptions): void {
+function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, options: HttpServerOptions): void {
   const { pipeline, access, limits, proxies, onOutcome } = options;
   app.route({
     method: row.method as "GET",
     url: row.path,
     ...(row.authenticated ? { bodyLimit: LIMITS.frameBytes } : {}),
     onRequest: async (request, reply) => {
-      const visit = begin(row, request, new OpenResponse(reply.raw), options);
-      visits.set(request, visit);
+      const state = begin(row, request, new OpenResponse(reply.raw), options);
+      states.set(request, state);
       // Many clients send a content type with every request. Without a body, it has no meaning.
-      if (!visit.takesBody && isWithoutBody(request.headers)) delete request.headers["content-type"];
-      visit.caller = await pipeline.authenticate(row, request.headers, proxies.callerOf(request.raw));
-      if (visit.caller === null || reply.raw.closed) return;
+      if (!state.takesBody && isWithoutBody(request.headers)) delete request.headers["content-type"];
+      state.caller = await pipeline.authenticate(row, request.headers, proxies.callerOf(request.raw));
+      if (state.caller === null || reply.raw.closed) return;
       // The limits are those of a tenant.
-      const counting = row.forOperators ? null : limits.count(row.requestClass, visit.caller.membership);
+      const counting = row.forOperators ? null : limits.count(row.requestClass, state.caller.membership);
       const counted = counting instanceof Promise ? await counting : counting;
       if (reply.raw.closed) return;
       if (counted !== null) reply.headers(counted.headers);
       if (counted !== null && counted.refusal !== null) throw counted.refusal;
       // A request may take longer than its token is valid, as large uploads do.
-      access.hold(visit.response, { ...visit.caller, expiresAt: null }, row.permission);
-      reply.raw.once("close", () => access.release(visit.response));
+      access.hold(state.response, { ...state.caller, expiresAt: null }, row.permission);
+      reply.raw.once("close", () => access.release(state.response));
     },
     onResponse: async (request, reply) => {
-      visits.get(request)?.span?.end(reply.statusCode >= 500 ? String(reply.statusCode) : undefined);
+      states.get(request)?.span?.end(reply.statusCode >= 500 ? String(reply.statusCode) : undefined);
       onOutcome({ operation: row.operation, status: reply.statusCode, durationMs: reply.elapsedTime });
     },
     handler: async (request, reply) => {
-      const { caller, response, log } = visits.get(request) as Visit;
+      const { caller, response, log } = states.get(request) as RequestState;
       response.checkAccess();
       const { method, url, params, query, headers, body } = request;
       const baseUrl = proxies.publicUrl ?? proxies.prefixOf(request.raw);
@@ -243,14 +243,14 @@ function isWithoutBody(headers: IncomingHttpHeaders): boolean {
 }
 
 /** Starts the trace and the log of a request. */
-function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { log, tracing, proxies }: HttpServerOptions): Visit {
-  const visit: Visit = {
+function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { log, tracing, proxies }: HttpServerOptions): RequestState {
+  const state: RequestState = {
     takesBody: row.validators.body !== undefined || isUpload(row),
     caller: null,
     response,
     span: row.authenticated ? startSpan(row, request, tracing) : null,
     log: () => {
-      const membership = visit.caller?.membership;
+      const membership = state.caller?.membership;
       const { sessionId } = request.params as { sessionId?: string };
       return log.child({
         requestId: request.id,
@@ -261,7 +261,7 @@ function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, {
       });
     },
   };
-  return visit;
+  return state;
 }
 
 function startSpan({ method, path }: RouteRow, request: FastifyRequest, tracing: Tracing): Span {

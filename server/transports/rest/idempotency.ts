@@ -151,7 +151,7 @@ export class Idempotency {
     let row = await this.#read(membership, key);
     if (row?.status === null) {
       // The answer may still be in the journal.
-      await this.#storage.applyJournal({ tenantId });
+      await this.#storage.applyWal({ tenantId });
       row = await this.#read(membership, key);
     }
     // Another gateway has released the key meanwhile.

@@ -70,7 +70,7 @@ export class Heartbeat {
     this.#lastTick = now;
     if (late > SUSPENSION_MS) this.#forgive(late);
     setImmediate(() => this.#closeSilent());
-    this.#beat();
+    this.#sendHeartbeat();
   }
 
   #forgive(ms: number): void {
@@ -87,7 +87,7 @@ export class Heartbeat {
     }
   }
 
-  #beat(): void {
+  #sendHeartbeat(): void {
     const group = this.#groups[this.#next];
     this.#next = (this.#next + 1) % GROUPS;
     if (group === undefined || group.size === 0) return;

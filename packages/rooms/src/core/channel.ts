@@ -7,9 +7,9 @@ import { ANY_EVENT } from "./definitions.ts";
 import { EventFormat, parseEvent, type RoomEvent } from "./events.ts";
 import type { ErrorHandler } from "./hook-runner.ts";
 import type { Membership } from "./membership.ts";
+import { PositionIndex, type PublicationClock } from "./position-index.ts";
 import { RecentEvents } from "./recent-events.ts";
 import type { RemovedEvents, RoomStorage } from "./storage.ts";
-import { PositionIndex, type PublicationClock } from "./position-index.ts";
 import type { EventRun, EventSpan } from "./wire.ts";
 
 /** The opened log of a room, with what the process knows about it. */

@@ -12,12 +12,12 @@ import { type ErrorHandler, HookRunner } from "./hook-runner.ts";
 import type { RoomHooks } from "./hooks.ts";
 import { Inboxes } from "./inboxes.ts";
 import { CREATION_RATE } from "./limits.ts";
+import type { PublicationClock } from "./position-index.ts";
 import { RateWindow } from "./rate-window.ts";
 import { Retention } from "./retention.ts";
 import { isInbox, Room, roomNotFound, userOf } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { DefinitionStore, RoomStorage } from "./storage.ts";
-import type { PublicationClock } from "./position-index.ts";
 import type { Transport } from "./wire.ts";
 
 /** Kind of what a user does with rooms. */

@@ -46,7 +46,7 @@ export async function registerSession(storage: Storage, tenantId = "acme", id: s
 
 /** Reads all events of a session from its database. */
 export async function storedEvents(storage: Storage, sessionId: string): Promise<Record<string, unknown>[]> {
-  await storage.applyJournal({ sessionId });
+  await storage.applyWal({ sessionId });
   const request = { sessionId, afterSeq: 0, untilSeq: Number.MAX_SAFE_INTEGER, maxBytes: Number.MAX_SAFE_INTEGER, maxCount: 1_000_000 };
   const { frames } = await storage.events(request);
   return [...payloads(Buffer.from(frames))].map((json) => JSON.parse(json) as Record<string, unknown>);

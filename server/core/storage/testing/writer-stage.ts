@@ -7,10 +7,10 @@ import { encodeBatch, SECTION, type SectionDraft } from "../../../../packages/ev
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { DatabasePool, type OpenDatabase } from "../database-pool.ts";
 import type { Fault } from "../fault.ts";
-import type { JournalPosition } from "../write-ahead-log.ts";
 import { Layout, segmentName } from "../layout.ts";
 import { LogApplier } from "../log-applier.ts";
 import { removeTree } from "../remove-tree.ts";
+import type { WalPosition } from "../write-ahead-log.ts";
 
 export const TENANT = "acme";
 const REFUSAL = Object.assign(new Error("EACCES: permission denied, rmdir"), { code: "EACCES" });
@@ -57,7 +57,7 @@ export class WriterStage {
   }
 
   /** Writes a segment of the write-ahead log, and returns its end. */
-  async write(segment: number, drafts: SectionDraft[]): Promise<JournalPosition> {
+  async write(segment: number, drafts: SectionDraft[]): Promise<WalPosition> {
     const { bytes } = encodeBatch(drafts);
     await writeFile(join(this.layout.journal, segmentName(segment)), bytes);
     return { segment, offset: bytes.length };

@@ -14,7 +14,7 @@ export async function* readLog(
   isWanted: (event: Pick<EventSpan, "name" | "ts">) => boolean,
 ): AsyncGenerator<RoomEvent[]> {
   const { logId, events } = channel;
-  if (afterSeq < untilSeq) await events.applyJournal({ logId });
+  if (afterSeq < untilSeq) await events.applyWal({ logId });
   for (let seq = afterSeq; seq < untilSeq; ) {
     const page = await events.events({ logId, afterSeq: seq, untilSeq, ...PAGE });
     if (page.lastSeq <= seq) throw new Error(`The log of the room ends at ${seq}, before ${untilSeq}.`);
