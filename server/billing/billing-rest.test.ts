@@ -5,7 +5,7 @@ import { startTestGateway, type TestGateway } from "../test/fixtures/test-gatewa
 
 const TOKENS = { inputTokens: 1000, outputTokens: 100 };
 
-/** An agent that uses two models, of which one has a price of its own. */
+/** An agent that uses two models, of which one has its own price. */
 class TwoModels extends AgentCatalogue {
   constructor() {
     const pricing = { reserve: "50", turn: "1", inputTokens: "1", models: { large: { inputTokens: "10", cachedInputTokens: "1" } } };

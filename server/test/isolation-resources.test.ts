@@ -99,7 +99,7 @@ async function resources(gateway: TestGateway) {
 /** Everything that somebody can list. */
 async function listed(gateway: TestGateway, token: string): Promise<Record<string, string>> {
   const lists = GATEWAY.operations.filter(({ method, path, authenticated }) => authenticated && method === "GET" && !path.includes("{"));
-  // The search has a test of its own, which waits for its index.
+  // The search has its own test, which waits for its index.
   const others = lists.filter(({ resource }) => resource !== "Search");
   const texts = others.map(async ({ path }) => [path, (await call(gateway, token, "GET", path)).text] as const);
   return Object.fromEntries(await Promise.all(texts));
@@ -112,7 +112,7 @@ test("another tenant's resources are answered like some that do not exist, are i
   await expect.poll(async () => (await call(gateway, ADA, "GET", "/api/v1/audit")).text).toContain("device.changed");
   const before = await listed(gateway, ADA);
   expect(JSON.stringify(before).match(/secret (key|project|role|phone)/g)?.length).toBeGreaterThanOrEqual(4);
-  // Repositories are GitHub's, which each tenant asks with a token of its own.
+  // Repositories are GitHub's, which each tenant asks with its own token.
   const own = GATEWAY.operations
     .filter(({ forOperators }) => !forOperators)
     .filter(({ path, authenticated }) => authenticated && !path.startsWith("/api/v1/github/"));

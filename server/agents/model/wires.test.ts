@@ -12,7 +12,7 @@ const KEY = "marker-4f1c9e";
 const NEVER = new Promise<never>(() => undefined);
 const TOOL = { name: "read_file", description: "Reads a file.", inputSchema: { type: "object" } } as const;
 
-/** All tests share one thread. Each endpoint has an address of its own. */
+/** All tests share one thread. Each endpoint has its own address. */
 const client = new ModelClient();
 afterAll(() => client.close());
 

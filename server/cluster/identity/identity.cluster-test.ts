@@ -103,7 +103,7 @@ test("people sign in across gateways that started together, and an ended session
   expect(answers.map(({ status }) => status).sort()).toEqual([200, 400]);
   expect(await statusesOf(both, await tablet.token())).toEqual([200, 200]);
 
-  // A company's provider, which is set up, replaced and removed at one gateway.
+  // A single sign-on provider, which is set up, replaced and removed at one gateway.
   const { DATABASE_URL, FILES_DIR, PEER_KEY } = cluster.env;
   const confirm = [DIMINUENDO, "operator", "domains", "confirm", "acme.example"];
   const onHost = { env: { DATABASE_URL, FILES_DIR, PEER_KEY } };

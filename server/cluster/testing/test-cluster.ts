@@ -20,7 +20,7 @@ export interface TestCluster {
   env: Record<string, string>;
   /** Starts a gateway in this process. */
   start(options?: TestGatewayOptions): Promise<ClusterGateway>;
-  /** Starts a gateway as a process of its own. */
+  /** Starts a gateway as a separate process. */
   spawn(env?: Record<string, string>, options?: Partial<GatewayProcessOptions>): Promise<GatewayProcess>;
   /** Returns the ID that a gateway has in the cluster. */
   idOf(gateway: ClusterGateway | GatewayProcess): Promise<string>;

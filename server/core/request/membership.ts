@@ -25,7 +25,7 @@ export interface SignIn {
   readonly authenticatedAt: number;
   /** Whether the user has a second factor, but has not used it. */
   readonly lacksSecondFactor: boolean;
-  /** Whether the user has signed in at the provider of a tenant's company, which vouches for them only in that tenant. */
+  /** Whether the user has signed in at the single sign-on provider of a tenant, which vouches for them only in that tenant. */
   readonly isAtCompany: boolean;
 }
 

@@ -118,7 +118,7 @@ test("applying a large backlog can be interrupted after each session, so that ot
   expect(stage.applier.backlogBytes).toBe(0);
 });
 
-test("a start with many sessions in the journal updates their rows, and opens only the databases of those with a queued turn", async () => {
+test("a start with many sessions in the write-ahead log updates their rows, and opens only the databases of those with a queued turn", async () => {
   const stage = await WriterStage.set();
   const [queued = "", ...idle] = await Promise.all(Array.from({ length: 12 }, () => stage.session()));
   const accepted = (id: string) => ({ ...events(id, 0), kind: SECTION.turn, texts: ['{"turnId":"t","text":"go","position":1}'] });

@@ -11,7 +11,7 @@ const NOBODY = 65534;
 vi.mock(import("node:fs/promises"), async (importOriginal) => {
   const real = await importOriginal();
   const unlink: typeof real.unlink = async (path) => {
-    // No one file is refused to everyone, root included, on every system.
+    // No file is inaccessible to everyone, including root, on every system.
     if (basename(String(path)).startsWith("immovable")) throw Object.assign(new Error(`EPERM: ${path}`), { code: "EPERM" });
     await real.unlink(path);
   };

@@ -13,7 +13,7 @@ import { WatchedNamespace } from "./watched-namespace.ts";
 const NAMESPACE = "tenant:acme/settings";
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
-/** Starts a catch-up with a store of its own, to run it step by step. */
+/** Starts a catch-up with its own store, to run it step by step. */
 async function started() {
   const cluster = await ConcordanceCluster.start(1);
   const client = new ConcordanceClient({ addresses: cluster.addresses, apiKey: "dev" });

@@ -205,7 +205,7 @@ test("a store that comes back with less than it had is reported as it is: what d
   for (const at of upTo(20)) await service.set({ ...TENANT, key: "k", value: at }, caller);
   await service.subscribe(USER, caller);
   await first.end("SIGKILL");
-  // Another store with a history of its own, which then takes the address of the first.
+  // Another store with its own history, which then takes the address of the first.
   const second = new ConcordanceProcess("n1", ["--bootstrap", "--data-dir", `${folder}/two`]);
   await second.start();
   const { service: filling } = await testConfiguration([second.address]);

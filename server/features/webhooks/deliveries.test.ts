@@ -74,7 +74,7 @@ test("after ten failures a delivery has failed, and the next one of its subject 
   expect(endpoint.received).toHaveLength(MAX_ATTEMPTS + 1);
 });
 
-test("an endpoint that is down gets one request after each rest, and everything that waits once it works", async () => {
+test("an endpoint that is down gets one request after each cooldown, and everything that waits once it works", async () => {
   const endpoint = await Endpoint.start();
   const { create, write, skipWaits, list, webhooks, jobs } = await openTestWebhooks();
   const id = await create(endpoint.url);

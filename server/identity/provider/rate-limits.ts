@@ -24,7 +24,7 @@ export const OTHERS: Rule = { window: 60, max: 100 };
 /** Rules that differ from those of the library. The first one that matches applies. */
 export const RULES: Readonly<Record<string, Rule>> = {
   "/sign-in/email": CHECKS,
-  // Company sign-ins begin here, of many people behind one address.
+  // Single sign-ons begin here, of many people behind one address.
   "/sign-in/*": OTHERS,
   "/sign-up/*": CHECKS,
   "/change-password": CHECKS,

@@ -54,7 +54,7 @@ async function manage({ person, tenantId }: Owner, method: string, name: string,
   return { status: response.status, text, body: text === "" ? null : JSON.parse(text) };
 }
 
-/** Starts the provider of a company, and sets it up for a tenant. */
+/** Starts a single sign-on provider, and sets it up for a tenant. */
 async function providerOf(owner: Owner, name: string, employee: Employee): Promise<CompanyProvider> {
   const provider = await CompanyProvider.start(`${gateway.url}/auth/sso/callback/${owner.tenantId}.${name}`, employee);
   const { status, text } = await manage(owner, "PUT", name, { ...CLIENT, issuer: provider.issuer, role: "member", company: "Acme" });

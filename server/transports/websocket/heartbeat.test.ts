@@ -67,7 +67,7 @@ test("a heartbeat comes once in every interval, however often the silence is loo
   }
 });
 
-/** A heartbeat by a clock of its own, and a connection that it watches over. */
+/** A heartbeat with its own clock, and a connection that it watches over. */
 function watched() {
   const clock = { now: 0 };
   const connection = {

@@ -13,7 +13,7 @@ export function createDefaultLogger(): Logger {
   const to =
     (level: keyof Logger) =>
     ({ message, atFunction, data }: LogEntry) =>
-      // biome-ignore lint/suspicious/noConsole: the default of a library, which has no log of its own
+      // biome-ignore lint/suspicious/noConsole: the default of a library, which has no log
       console[level]("[rooms] %s (%s)", message, atFunction, ...(data === null || data === undefined ? [] : [data]));
   const isVerbose = Boolean(process.env["DEBUG"]) || process.env["NODE_ENV"] === "development";
   return { debug: isVerbose ? to("debug") : ignore, info: to("info"), warn: to("warn"), error: to("error") };

@@ -6,7 +6,7 @@ import { payloads } from "../../../event-log/text-frame.ts";
 /** A connection of Engine.IO, on which Socket.IO sends its packets. */
 export type EngineSocket = Socket["conn"];
 
-/** The parts of a WebSocket of `ws` that are used here. Bun has a `ws` of its own without a sender, which does not write to the TCP socket. */
+/** The parts of a WebSocket of `ws` that are used here. Bun has its own `ws` without a sender, which does not write to the TCP socket. */
 interface LibraryWebSocket {
   readonly readyState: number;
   readonly bufferedAmount: number;

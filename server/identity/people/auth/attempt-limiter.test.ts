@@ -7,7 +7,7 @@ const MAX_ATTEMPTS = LIMITS.authenticationAttempts;
 const WRONG = new Error("wrong");
 const UPSTREAM = new Error("upstream");
 
-/** A limiter with a clock of its own, and attempts that end as they are told to. */
+/** A limiter with its own clock, and attempts that end as they are told to. */
 function limiter() {
   const clock = { now: 1000 };
   const limiter = new AttemptLimiter(() => clock.now);
