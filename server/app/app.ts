@@ -3,15 +3,15 @@ import { removeEndedJobs } from "../core/jobs/job-retention.ts";
 import { Metrics } from "../core/observability/metrics.ts";
 import { writeFact } from "../core/platform/gateway-facts.ts";
 import type { Drain } from "../features/gateways/drain.ts";
+import { createGatewayParts } from "../features/gateways/gateways-module.ts";
+import { createTenants } from "../features/tenants/tenants-module.ts";
 import type { OpenAccess } from "../identity/people/access/open-access.ts";
+import { createSessionParts } from "../sessions/session-parts.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { type CoreOptions, openCore } from "./core.ts";
 import { DailySweep } from "./daily-sweep.ts";
-import { createGatewayParts } from "./gateways.ts";
 import { createOperations } from "./handlers.ts";
-import { createServices } from "./services.ts";
-import { createSessionParts } from "./session-parts.ts";
-import { createTenants } from "./tenants.ts";
+import { createServices } from "./modules.ts";
 import type { Transports } from "./transports.ts";
 
 /** Dependencies supplied by the caller of `startApp`. */
@@ -66,7 +66,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   void deleteUnusedInstances();
   core.gateways.onGone(deleteUnusedInstances);
   const { identity = null } = core;
-  const notice = identity === null ? null : await (await import("./own-accounts.ts")).startAccounts(identity, core, services, parts);
+  const notice =
+    identity === null ? null : await (await import("../identity/builtin/start-accounts.ts")).startAccounts(identity, core, services, parts);
   const sweep = async () => {
     const tenantIds = await parts.directory.tenants();
     await services.skills.sweepAll(tenantIds);

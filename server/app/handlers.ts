@@ -13,6 +13,7 @@ import { AutomationsOperations } from "../features/automations/automations-opera
 import { AutomationRunStepsOperations } from "../features/automations/steps/automation-run-steps-operations.ts";
 import { CredentialsOperations } from "../features/credentials/credentials-operations.ts";
 import { TenantsRotation } from "../features/credentials/tenants-rotation.ts";
+import type { GatewayParts } from "../features/gateways/gateways-module.ts";
 import { CheckoutsOperations } from "../features/integrations/github/checkouts-operations.ts";
 import { GithubJournal } from "../features/integrations/github/github-journal.ts";
 import { GithubOperations } from "../features/integrations/github/github-operations.ts";
@@ -26,6 +27,7 @@ import { projectDefaults } from "../features/settings/projects/project-defaults.
 import { ProjectsOperations } from "../features/settings/projects/projects-operations.ts";
 import { TenantSettingsOperations } from "../features/settings/values/settings-operations.ts";
 import { SkillsOperations } from "../features/skills/skills-operations.ts";
+import type { Tenants } from "../features/tenants/tenants-module.ts";
 import { SessionFilesOperations } from "../files/workspace/session-files-operations.ts";
 import { ApiKeysOperations } from "../identity/people/api-keys/api-keys-operations.ts";
 import { invitationMailer } from "../identity/people/invitations/invitation-email.ts";
@@ -40,17 +42,15 @@ import type { AgentHosts } from "../sessions/hosting/agent-hosts.ts";
 import { SessionQueueOperations } from "../sessions/queue-operations.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { SessionForker } from "../sessions/session-forker.ts";
+import type { SessionParts } from "../sessions/session-parts.ts";
 import { SessionsOperations } from "../sessions/sessions-operations.ts";
 import { SessionSettingsOperations, SettingsService } from "../sessions/settings-service.ts";
 import type { Admission } from "../transports/websocket/admission.ts";
 import type { ClientCall } from "../transports/websocket/client-call.ts";
 import { ConnectionService } from "../transports/websocket/connection-service.ts";
 import type { Core } from "./core.ts";
-import type { GatewayParts } from "./gateways.ts";
 import { type Dependency, HealthOperations } from "./health-operations.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
-import type { Tenants } from "./tenants.ts";
+import type { Services } from "./modules.ts";
 
 /** Creates the handler of each group of messages on `/ws`. */
 export function createMessageHandlers(

@@ -1,9 +1,9 @@
 import { AgentStore } from "../features/rooms/agents/agent-store.ts";
 import { answerJob } from "../features/rooms/agents/answer-job.ts";
 import { RoomAgents } from "../features/rooms/agents/room-agents.ts";
+import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Services } from "./modules.ts";
 
 /** Lets agents take part in the rooms of all tenants, and defines their jobs. */
 export function createRoomAgents(

@@ -6,6 +6,7 @@ import { receiveForm } from "../files/uploads/form-receiver.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/event-streams.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
+import type { SessionParts } from "../sessions/session-parts.ts";
 import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gateway.ts";
 import { AcpHttpBinding } from "../transports/acp/transport/http-binding.ts";
 import { AcpOnDemand } from "../transports/acp/transport/on-demand.ts";
@@ -27,8 +28,7 @@ import { UpgradeGuard } from "../transports/websocket/upgrade-guard.ts";
 import { GatewayWebSocketServer } from "../transports/websocket/websocket-server.ts";
 import type { Core } from "./core.ts";
 import { createMessageHandlers } from "./handlers.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Services } from "./modules.ts";
 
 /** Connections of clients on every surface. */
 export interface Transports {

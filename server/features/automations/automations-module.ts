@@ -1,18 +1,18 @@
-import type { SealedSecrets } from "../core/security/sealed-secrets.ts";
-import { toEntry } from "../features/audit/present-entry.ts";
-import { AutomationStore } from "../features/automations/automation-store.ts";
-import { Automations } from "../features/automations/automations.ts";
-import { entryReader } from "../features/automations/entry-reader.ts";
-import { fireJob } from "../features/automations/fire-job.ts";
-import { runJob } from "../features/automations/run-job.ts";
-import { RunStore } from "../features/automations/run-store.ts";
-import { Decisions } from "../features/automations/steps/decisions.ts";
-import { StepStore } from "../features/automations/steps/step-store.ts";
-import { stopJob, withStops } from "../features/automations/stop-job.ts";
-import { SealedWebhooks } from "../features/automations/webhook-secrets.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { toEntry } from "../audit/present-entry.ts";
+import { AutomationStore } from "./automation-store.ts";
+import { Automations } from "./automations.ts";
+import { entryReader } from "./entry-reader.ts";
+import { fireJob } from "./fire-job.ts";
+import { runJob } from "./run-job.ts";
+import { RunStore } from "./run-store.ts";
+import { Decisions } from "./steps/decisions.ts";
+import { StepStore } from "./steps/step-store.ts";
+import { stopJob, withStops } from "./stop-job.ts";
+import { SealedWebhooks } from "./webhook-secrets.ts";
 
 /** Creates the automations of all tenants, and defines their jobs. */
 export function createAutomations(

@@ -1,9 +1,9 @@
-import { TransferJobs } from "../features/import-export/transfer-jobs.ts";
-import { ExportsOperations, ImportsOperations } from "../features/import-export/transfers-operations.ts";
-import { RoomTransfer } from "../features/rooms/room-transfer.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { RoomTransfer } from "../rooms/room-transfer.ts";
+import { TransferJobs } from "./transfer-jobs.ts";
+import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts";
 
 /** The endpoints of exports and imports. */
 export interface Transfers {
@@ -19,8 +19,8 @@ export function createTransfers(
 ): Transfers {
   const sessionStore = async () =>
     cluster === null
-      ? new (await import("../features/import-export/session-store.ts")).LocalSessionStore(storage)
-      : new (await import("../cluster/tenants/shared-session-store.ts")).SharedSessionStore(storage.layout, cluster.logs);
+      ? new (await import("./session-store.ts")).LocalSessionStore(storage)
+      : new (await import("../../cluster/tenants/shared-session-store.ts")).SharedSessionStore(storage.layout, cluster.logs);
   const services = {
     ...stores,
     rooms: new RoomTransfer(gateways, stores.rooms),

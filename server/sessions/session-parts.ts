@@ -2,6 +2,7 @@ import { serializeError, serializeTurnQueued } from "../../generated/gateway/ser
 import { EventLog } from "../../packages/event-log/event-log.ts";
 import { LogBroadcaster } from "../../packages/event-log/log-broadcaster.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
+import type { Core } from "../app/core.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
 import { Uploads } from "../files/uploads/uploads.ts";
@@ -13,7 +14,6 @@ import { OwnerCalls } from "../sessions/owners/owner-calls.ts";
 import { SessionDirectory } from "../sessions/session-directory.ts";
 import { SessionList } from "../sessions/session-list.ts";
 import { SessionRecords } from "../sessions/session-records.ts";
-import type { Core } from "./core.ts";
 
 /** The sessions of all tenants, with what their turns write to and are charged by. */
 export interface SessionParts {

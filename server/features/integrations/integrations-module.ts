@@ -1,15 +1,15 @@
-import type { SessionRepository } from "../../generated/gateway/types.ts";
-import { restrictedRequest } from "../core/security/restricted-fetch.ts";
-import type { SealedSecrets } from "../core/security/sealed-secrets.ts";
-import { isResponsible } from "../core/util/responsible.ts";
-import { GitProxy } from "../features/integrations/github/git-proxy.ts";
-import { GithubIntegration } from "../features/integrations/github/github-integration.ts";
-import { GithubRepositories } from "../features/integrations/github/github-repositories.ts";
-import { SessionBranches } from "../features/integrations/github/session-branches.ts";
-import { IntegrationStore } from "../features/integrations/integration-store.ts";
-import { IntegrationsService } from "../features/integrations/integrations-service.ts";
-import type { Core } from "./core.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { SessionRepository } from "../../../generated/gateway/types.ts";
+import type { Core } from "../../app/core.ts";
+import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
+import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
+import { isResponsible } from "../../core/util/responsible.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { GitProxy } from "./github/git-proxy.ts";
+import { GithubIntegration } from "./github/github-integration.ts";
+import { GithubRepositories } from "./github/github-repositories.ts";
+import { SessionBranches } from "./github/session-branches.ts";
+import { IntegrationStore } from "./integration-store.ts";
+import { IntegrationsService } from "./integrations-service.ts";
 
 /** Connections of tenants to other services, and what they are used for. */
 export interface Integrations {

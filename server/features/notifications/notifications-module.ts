@@ -1,22 +1,22 @@
-import type { EncryptionKeys } from "../core/security/encryption-keys.ts";
-import { permittedHost, restrictedFetch } from "../core/security/restricted-fetch.ts";
-import { EmailChannel } from "../features/notifications/channels/email-channel.ts";
-import { PushChannel } from "../features/notifications/channels/push-channel.ts";
-import { PushKeys } from "../features/notifications/channels/push-keys.ts";
-import { WebhookChannel } from "../features/notifications/channels/webhook-channel.ts";
-import { DeliveryService } from "../features/notifications/delivery.ts";
-import { InboxFeed } from "../features/notifications/inbox/inbox-feed.ts";
-import { InboxOperations } from "../features/notifications/inbox/inbox-operations.ts";
-import { InboxStore } from "../features/notifications/inbox/inbox-store.ts";
-import { JournalWatch } from "../features/notifications/journal-watch.ts";
-import { NotificationsOperations } from "../features/notifications/notifications-operations.ts";
-import { AnswerLinks } from "../features/notifications/requests/answer-links.ts";
-import { RequestAnswers } from "../features/notifications/requests/answers.ts";
-import { Reminders } from "../features/notifications/requests/reminders.ts";
-import { NotificationSettingsStore } from "../features/notifications/settings/settings-store.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import type { EncryptionKeys } from "../../core/security/encryption-keys.ts";
+import { permittedHost, restrictedFetch } from "../../core/security/restricted-fetch.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { EmailChannel } from "./channels/email-channel.ts";
+import { PushChannel } from "./channels/push-channel.ts";
+import { PushKeys } from "./channels/push-keys.ts";
+import { WebhookChannel } from "./channels/webhook-channel.ts";
+import { DeliveryService } from "./delivery.ts";
+import { InboxFeed } from "./inbox/inbox-feed.ts";
+import { InboxOperations } from "./inbox/inbox-operations.ts";
+import { InboxStore } from "./inbox/inbox-store.ts";
+import { JournalWatch } from "./journal-watch.ts";
+import { NotificationsOperations } from "./notifications-operations.ts";
+import { AnswerLinks } from "./requests/answer-links.ts";
+import { RequestAnswers } from "./requests/answers.ts";
+import { Reminders } from "./requests/reminders.ts";
+import { NotificationSettingsStore } from "./settings/settings-store.ts";
 
 /** Parts of the gateway that tell people what happens. */
 export interface Notifications {

@@ -1,18 +1,18 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import type { TenantPart } from "../core/platform/tenant-gate.ts";
-import { onAllGateways } from "../core/util/on-all-gateways.ts";
-import { FlagStore } from "../features/tenants/flag-store.ts";
-import { FlagsOperations } from "../features/tenants/flags-operations.ts";
-import { type PurgeStep, Purges } from "../features/tenants/purges.ts";
-import { TenantData } from "../features/tenants/tenant-data.ts";
-import { TenantLifecycle } from "../features/tenants/tenant-lifecycle.ts";
-import { TenantStore } from "../features/tenants/tenant-store.ts";
-import { TenantsOperations } from "../features/tenants/tenants-operations.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import type { TenantPart } from "../../core/platform/tenant-gate.ts";
+import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { FlagStore } from "./flag-store.ts";
+import { FlagsOperations } from "./flags-operations.ts";
+import { type PurgeStep, Purges } from "./purges.ts";
+import { TenantData } from "./tenant-data.ts";
+import { TenantLifecycle } from "./tenant-lifecycle.ts";
+import { TenantStore } from "./tenant-store.ts";
+import { TenantsOperations } from "./tenants-operations.ts";
 
 /** Parts of the gateway by which operators manage tenants. */
 export interface Tenants {
@@ -46,7 +46,7 @@ export async function createTenants(core: Core, parts: SessionParts, services: S
     purges,
   };
   if (core.cluster === null) return tenants;
-  const { joinTenants } = await import("../cluster/tenants/join-tenants.ts");
+  const { joinTenants } = await import("../../cluster/tenants/join-tenants.ts");
   const { access, roleChanges, apiKeys, companies } = services;
   const onProviders = (tenantId: string) => {
     companies.changed(tenantId);

@@ -1,13 +1,13 @@
-import { OperatorInvitations } from "../core/platform/operator-invitations.ts";
-import { storeOperatorEmail } from "../core/platform/operator-store.ts";
-import { predefinedGrant } from "../core/request/role-grant.ts";
-import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
-import { FIRST_TENANT, Operators } from "../identity/builtin/operators.ts";
-import { startIdentity } from "../identity/builtin/start-identity.ts";
-import type { SignedInPerson } from "../identity/provider/protocol.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import { OperatorInvitations } from "../../core/platform/operator-invitations.ts";
+import { storeOperatorEmail } from "../../core/platform/operator-store.ts";
+import { predefinedGrant } from "../../core/request/role-grant.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { SignedInPerson } from "../provider/protocol.ts";
+import type { BuiltinIdentity } from "./builtin-identity.ts";
+import { FIRST_TENANT, Operators } from "./operators.ts";
+import { startIdentity } from "./start-identity.ts";
 
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(

@@ -1,11 +1,11 @@
-import { SettingsCheck } from "../features/integrations/conversations/settings-check.ts";
-import type { IntegrationsService } from "../features/integrations/integrations-service.ts";
-import { LinearIntegration } from "../features/integrations/linear/linear-integration.ts";
-import { SlackIntegration } from "../features/integrations/slack/slack-integration.ts";
-import { projectDefaults } from "../features/settings/projects/project-defaults.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { projectDefaults } from "../settings/projects/project-defaults.ts";
+import { SettingsCheck } from "./conversations/settings-check.ts";
+import type { IntegrationsService } from "./integrations-service.ts";
+import { LinearIntegration } from "./linear/linear-integration.ts";
+import { SlackIntegration } from "./slack/slack-integration.ts";
 
 /** Adds the services in which people talk to agents. */
 export function addConversations(

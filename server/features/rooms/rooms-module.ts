@@ -1,10 +1,10 @@
-import type { Cluster } from "../cluster/cluster.ts";
-import { RoomDirectory, type SharedRooms } from "../features/rooms/room-directory.ts";
-import { GUEST } from "../features/rooms/room-user.ts";
-import type { ConfigStore } from "../features/settings/config-store.ts";
-import type { MemberDirectory } from "../identity/people/members/member-directory.ts";
-import type { Core } from "./core.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { ConfigStore } from "../settings/config-store.ts";
+import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
+import { GUEST } from "./room-user.ts";
 
 /** Creates the rooms of all tenants. */
 export function createRooms(
@@ -35,11 +35,11 @@ export function createRooms(
 /** Loads the code on first use. */
 function sharedRooms(cluster: Cluster): SharedRooms {
   const table = async (tenantId: string) =>
-    new (await import("../cluster/rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
+    new (await import("../../cluster/rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
   return {
     async logsOf(tenantId, options) {
       // The sync brings the definitions that the former owner has changed.
-      const [{ SharedRoomLogs }] = await Promise.all([import("../cluster/rooms/shared-room-logs.ts"), cluster.sync()]);
+      const [{ SharedRoomLogs }] = await Promise.all([import("../../cluster/rooms/shared-room-logs.ts"), cluster.sync()]);
       return new SharedRoomLogs(cluster, tenantId, options);
     },
     hasLogs: async (tenantId) => (await table(tenantId)).hasLogs(),

@@ -1,16 +1,16 @@
 import { hostname } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
-import type { Cluster } from "../cluster/cluster.ts";
-import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
-import { Drain } from "../features/gateways/drain.ts";
-import type { GatewayRegister } from "../features/gateways/gateway-register.ts";
-import { GatewaysOperations } from "../features/gateways/gateways-operations.ts";
-import { countRunningTurns, LoneGateway } from "../features/gateways/lone-gateway.ts";
-import type { OperatorRequest } from "./commands/operator/operator-command.ts";
-import type { Core } from "./core.ts";
-import type { Dependency } from "./health-operations.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { OperatorRequest } from "../../app/commands/operator/operator-command.ts";
+import type { Core } from "../../app/core.ts";
+import type { Dependency } from "../../app/health-operations.ts";
+import type { Services } from "../../app/modules.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { GatewayConnections } from "../../cluster/drain/cluster-drain.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { Drain } from "./drain.ts";
+import type { GatewayRegister } from "./gateway-register.ts";
+import { GatewaysOperations } from "./gateways-operations.ts";
+import { countRunningTurns, LoneGateway } from "./lone-gateway.ts";
 
 /** Parts of the gateway by which operators see and drain gateways. */
 export interface GatewayParts {
@@ -75,16 +75,16 @@ async function inCluster(
   doors: () => GatewayConnections,
 ): Promise<Setup> {
   const [{ ClusterDrain }, { ClusterRegister }, { ClusterHealth }] = await Promise.all([
-    import("../cluster/drain/cluster-drain.ts"),
-    import("../cluster/operators/cluster-register.ts"),
-    import("../cluster/operators/cluster-health.ts"),
+    import("../../cluster/drain/cluster-drain.ts"),
+    import("../../cluster/operators/cluster-register.ts"),
+    import("../../cluster/operators/cluster-health.ts"),
   ]);
   const moves = new ClusterDrain({ cluster, directory, delayMs: Math.max(config.drainDelay, ANSWER_MS), log });
   const drain = new Drain(() => moves.finish(doors()), config.drainTime, log);
   const register = new ClusterRegister(cluster, { runningTurns: () => countRunningTurns(directory), drain: () => drain.begin() });
   await register.name(name);
   cluster.serve<OperatorRequest>("operator", async (request) =>
-    (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, platform, request),
+    (await import("../../app/commands/operator/cluster-host.ts")).answerOperator(cluster, platform, request),
   );
   const health = new ClusterHealth(cluster, metrics);
   const dependencies = [

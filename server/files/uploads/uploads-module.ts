@@ -1,14 +1,14 @@
-import type { EncryptionKeys } from "../core/security/encryption-keys.ts";
-import { SignedTokens } from "../core/security/signed-tokens.ts";
-import { fileQuotas } from "../features/settings/values/file-quotas.ts";
-import { FileLinks, type Signer } from "../files/uploads/file-links.ts";
-import { FileSweep } from "../files/uploads/file-sweep.ts";
-import { FilesOperations } from "../files/uploads/files-operations.ts";
-import { UploadsOperations } from "../files/uploads/resumable-operations.ts";
-import { ResumableUploads } from "../files/uploads/resumable-uploads.ts";
-import type { Core } from "./core.ts";
-import type { Services } from "./services.ts";
-import type { SessionParts } from "./session-parts.ts";
+import type { Core } from "../../app/core.ts";
+import type { Services } from "../../app/modules.ts";
+import type { EncryptionKeys } from "../../core/security/encryption-keys.ts";
+import { SignedTokens } from "../../core/security/signed-tokens.ts";
+import { fileQuotas } from "../../features/settings/values/file-quotas.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { FileLinks, type Signer } from "./file-links.ts";
+import { FileSweep } from "./file-sweep.ts";
+import { FilesOperations } from "./files-operations.ts";
+import { UploadsOperations } from "./resumable-operations.ts";
+import { ResumableUploads } from "./resumable-uploads.ts";
 
 /** Parts of the gateway that serve the uploaded files of tenants. */
 export interface UploadedFiles {
