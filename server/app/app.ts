@@ -1,17 +1,12 @@
 import type { AddressInfo } from "node:net";
-import { removeEndedJobs } from "../core/jobs/job-retention.ts";
 import { Metrics } from "../core/observability/metrics.ts";
 import { writeFact } from "../core/platform/gateway-facts.ts";
 import type { Drain } from "../features/gateways/drain.ts";
-import { createGatewayParts } from "../features/gateways/gateways-module.ts";
-import { createTenants } from "../features/tenants/tenants-module.ts";
 import type { OpenAccess } from "../identity/people/access/open-access.ts";
-import { createSessionParts } from "../sessions/session-parts.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { type CoreOptions, openCore } from "./core.ts";
 import { DailySweep } from "./daily-sweep.ts";
-import { createOperations } from "./handlers.ts";
-import { createServices } from "./modules.ts";
+import { createModules } from "./modules.ts";
 import type { Transports } from "./transports.ts";
 
 /** Dependencies supplied by the caller of `startApp`. */
@@ -52,12 +47,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   metrics.update = () => metrics.requests.inc({ operation: "Operations.health", status: 200 }, listener.takeAnswered());
   // The storage threads start while the largest library is loaded.
   const [core, { createTransports }] = await Promise.all([openCore({ ...options, metrics, now }), import("./transports.ts")]);
-  const parts = createSessionParts(core);
-  const services = createServices(core, parts);
-  const tenants = await createTenants(core, parts, services);
-  const gateways = await createGatewayParts(core, parts, services, { port: listener.address.port, doors: (): Transports => transports });
-  const transports = await createTransports(core, parts, services, createOperations(core, parts, services, tenants, gateways), listener);
-  await parts.uploads.removeIncoming();
+  const modules = await createModules(core, listener.address.port, (): Transports => transports);
+  const { all, sessions: parts, people, jobs, tenants, settings, gateways } = modules;
+  const transports = await createTransports(core, modules, listener);
+  for (const module of all) await module.start?.();
   await parts.hosts.reconnect();
   await core.cluster?.start(parts.directory, core.gate);
   await transports.open();
@@ -65,22 +58,18 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     core.podium?.records.open().catch((error: unknown) => core.observer.warn("", "", "deleting unused instances on Podium failed", error));
   void deleteUnusedInstances();
   core.gateways.onGone(deleteUnusedInstances);
-  const { identity = null } = core;
+  const { identity = null, platform, unlessFenced } = core;
   const notice =
-    identity === null ? null : await (await import("../identity/builtin/start-accounts.ts")).startAccounts(identity, core, services, parts);
+    identity === null
+      ? null
+      : await (await import("../identity/builtin/start-accounts.ts")).startAccounts(identity, modules.contextOf("accounts"), people, parts);
   const sweep = async () => {
     const tenantIds = await parts.directory.tenants();
-    await services.skills.sweepAll(tenantIds);
-    await services.retention.sweepAll(tenantIds);
-    await removeEndedJobs({ ...core.observer, storage: core.storage, now }, tenantIds);
-    await services.notifications.sweep(tenantIds);
-    await services.rooms.sweep(tenantIds);
-    // Last, because moving files to a bucket can take long.
-    await services.uploadedFiles.sweepAll();
+    for (const module of all) await module.sweep?.(tenantIds);
   };
-  const daily = new DailySweep({ gateways: core.gateways, platform: services.platform, sweep, now });
+  const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
   // For commands on the same host.
-  writeFact(services.platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
+  writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
     core.observer.warn("", "", "storing a fact failed", error);
   });
   const logged = (work: Promise<void>) => {
@@ -93,32 +82,25 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(() => logged(tenants.purges.resumeAll()))
     .then(async () => {
       const tenantIds = await parts.directory.tenants();
-      for (const tenantId of tenantIds) services.readers.openTenant(tenantId);
-      await services.jobs.openAll(tenantIds);
+      for (const tenantId of tenantIds) jobs.journalReaders.openTenant(tenantId);
+      await jobs.runner.openAll(tenantIds);
     })
     .then(async () => {
-      const { service, repositories } = services.integrations;
       for (const tenantId of await parts.directory.tenants()) {
         // An operator may have suspended it meanwhile.
         if (!core.gate.isActive(tenantId)) continue;
-        await service.openTenant(tenantId);
-        await repositories.resume(tenantId);
-        await services.automations.openTenant(tenantId);
-        await services.search.resume(tenantId);
+        for (const module of all) await module.startTenant?.(tenantId);
       }
     })
     // The registries of a cluster are never restored without the index, and each start would add to the log of changes.
-    .then(async () => void (await (core.gateways.isCluster ? services.memberships.complete() : services.memberships.fill())))
+    .then(async () => void (await (core.gateways.isCluster ? people.memberships.complete() : people.memberships.fill())))
     .then(() => daily.run());
   logged(opening);
   const sweeping = setInterval(() => logged(daily.run()), daily.intervalMs).unref();
-  /** A gateway that others have taken over from commits nothing more. */
-  const unlessFenced = (committing: Promise<unknown>) =>
-    core.cluster ? Promise.race([committing, core.cluster.fence.closed]) : committing;
 
   return {
     address: listener.address,
-    access: services.access,
+    access: people.access,
     opened: opening,
     notice,
     drain: gateways.drain,
@@ -129,8 +111,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       core.cluster?.adoption.stop();
       transports.announceShutdown(reason);
       if (core.cluster !== null) await unlessFenced(core.cluster.resumed);
-      await Promise.all([services.readers.close(), services.jobs.close(), tenants.purges.close()]);
-      await Promise.all([services.integrations.service.close(), services.integrations.repositories.close()]);
+      await Promise.all([jobs.journalReaders.close(), jobs.runner.close(), tenants.purges.close()]);
+      await Promise.all(all.map((module) => module.stop?.()));
       const ending = (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);
       await unlessFenced(Promise.all(ending.map((session) => session.close("shutdown"))));
       if (isHandedOver) parts.hosts.leave();
@@ -138,16 +120,13 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       if (!isHandedOver) parts.hosts.close();
       await transports.closeConnections();
       await transports.close();
-      await unlessFenced(services.rooms.close());
-      await services.uploadedFiles.close();
-      await services.search.close();
-      await services.denials.close();
+      await Promise.all(all.map((module) => module.close?.()));
       if (core.cluster !== null) await unlessFenced(parts.directory.releaseIdle(0));
       // A gateway that has left sends no requests to Podium.
       const agents = [core.catalogue.close(), core.podium?.records.close()];
       if (core.cluster !== null) await unlessFenced(Promise.all(agents));
       await core.cluster?.leave();
-      await Promise.all([core.storage.close(), identity?.close(), services.configStore.close(), ...agents]);
+      await Promise.all([core.storage.close(), identity?.close(), settings.configStore.close(), ...agents]);
       await core.tracing.close();
     },
   };

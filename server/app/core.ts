@@ -5,12 +5,16 @@ import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Config } from "../core/config/environment.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { Metrics } from "../core/observability/metrics.ts";
 import type { Tracing } from "../core/observability/tracing.ts";
+import { GatewayDatabase } from "../core/platform/gateway-database.ts";
 import { TenantGate } from "../core/platform/tenant-gate.ts";
+import { EncryptionKeys } from "../core/security/encryption-keys.ts";
+import { SealedSecrets } from "../core/security/sealed-secrets.ts";
 import { Storage } from "../core/storage/storage.ts";
-import { ALONE, type Gateways } from "../core/util/gateways.ts";
+import { ALONE } from "../core/util/gateways.ts";
 import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
@@ -39,12 +43,9 @@ export interface CoreOptions {
 }
 
 /** Dependencies that every part of the gateway is built from. */
-export interface Core extends CoreOptions {
+export interface Core extends CoreOptions, Omit<ModuleContext, keyof CoreOptions | "modules"> {
   observer: Observer;
-  storage: Storage;
-  gate: TenantGate;
   cluster: Cluster | null;
-  gateways: Gateways;
 }
 
 /**
@@ -53,7 +54,7 @@ export interface Core extends CoreOptions {
  * @throws StorageError when the data folder cannot be used
  */
 export async function openCore(options: CoreOptions): Promise<Core> {
-  const { cluster = null, log } = options;
+  const { cluster = null, config, log } = options;
   const observer = createObserver(options);
   const storage = cluster?.storage ?? (await openStorage(options, observer));
   const gate = new TenantGate();
@@ -61,7 +62,21 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   await loadClosedTenants(storage, gate).catch((error: unknown) => {
     log.error({ error }, "reading the states of tenants failed, all tenants are admitted");
   });
-  return { ...options, observer, storage, gate, cluster, gateways: cluster ?? ALONE };
+  const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys);
+  return {
+    ...options,
+    observer,
+    storage,
+    platform: new GatewayDatabase(storage),
+    gate,
+    cluster,
+    gateways: cluster ?? ALONE,
+    encryptionKeys,
+    secrets: new SealedSecrets(encryptionKeys),
+    warn: observer.warn,
+    onFault: observer.fault,
+    unlessFenced: (committing) => (cluster ? Promise.race([committing, cluster.fence.closed]) : committing),
+  };
 }
 
 async function openStorage({ config, log }: CoreOptions, observer: Observer): Promise<Storage> {

@@ -1,18 +1,15 @@
 import { readFile } from "node:fs/promises";
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { DependencyCheck } from "../../generated/gateway/types.ts";
+import type { Dependency, Module, ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { Call } from "../core/request/call.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import type { Settings } from "../features/settings/settings-module.ts";
+import type { SessionParts } from "../sessions/session-parts.ts";
+import type { Core } from "./core.ts";
 
-/** A dependency of the gateway. `check` rejects if it is unavailable; the message of a `GatewayError` is shown to the caller. */
-export interface Dependency {
-  name: string;
-  required: boolean;
-  check: () => Promise<unknown>;
-}
-
-export interface HealthOperationsOptions {
+interface HealthOperationsOptions {
   dependencies: () => readonly Dependency[];
   /** Returns the metrics in the text format of Prometheus. */
   metrics: () => Promise<string>;
@@ -24,8 +21,41 @@ const CHECK_TIMEOUT_MS = 2000;
 const OPENAPI = new URL("../../generated/openapi/gateway.json", import.meta.url);
 const OK = { status: 200, body: { status: "ok" } } as const;
 
+/**
+ * Serves the probes. Only storage is required: authenticated clients keep working without the token issuer, and sessions without the
+ * configuration store.
+ */
+export function healthModule(
+  { storage, metrics, modules, log }: ModuleContext,
+  { catalogue, podium, hosts, eventLog }: SessionParts,
+  { configStore }: Settings,
+  { verifier, cluster, identity }: Core,
+) {
+  const checkIssuer = verifier.check?.bind(verifier);
+  const dependencies = (): Dependency[] => [
+    { name: "storage", required: true, check: () => storage.check(eventLog.stalled) },
+    { name: "configuration store", required: false, check: () => configStore.check() },
+    ...catalogue
+      .modelEndpoints()
+      .map(({ agentType, url, isAvailable }) => endpoint(`model of ${agentType}`, url, () => isAvailable() && !hosts.isUnavailable(url))),
+    ...(podium ? [endpoint("podium", "PODIUM_URL", () => podium.client.isAvailable && !hosts.isUnavailable(podium.client.url))] : []),
+    // A gateway that joins a cluster must get no clients before it can verify their tokens.
+    ...(checkIssuer ? [{ name: "token issuer", required: cluster !== null && identity?.hasStarted === false, check: checkIssuer }] : []),
+    ...modules.flatMap((module) => module.dependencies?.() ?? []),
+  ];
+  return { operations: { operations: new HealthOperations({ dependencies, metrics: () => metrics.text(), log }) } } satisfies Module;
+}
+
+/** Returns the check of a service that agents use. */
+function endpoint(name: string, address: string, isAvailable: () => boolean): Dependency {
+  const check = async () => {
+    if (!isAvailable()) throw new GatewayError("AGENT_UNAVAILABLE", `The last requests to ${address} have failed.`);
+  };
+  return { name, required: false, check };
+}
+
 /** Handles `/health`, `/ready`, `/metrics` and the OpenAPI document. */
-export class HealthOperations implements rest.OperationsOperations<Call> {
+class HealthOperations implements rest.OperationsOperations<Call> {
   readonly #options: HealthOperationsOptions;
 
   constructor(options: HealthOperationsOptions) {

@@ -1,12 +1,9 @@
-import type { Operations } from "../../generated/gateway/operations.ts";
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
 import { SKILL_FORM } from "../features/skills/uploaded-skill.ts";
 import { receiveForm } from "../files/uploads/form-receiver.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/event-streams.ts";
-import type { SessionCall } from "../sessions/session-call.ts";
-import type { SessionParts } from "../sessions/session-parts.ts";
 import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gateway.ts";
 import { AcpHttpBinding } from "../transports/acp/transport/http-binding.ts";
 import { AcpOnDemand } from "../transports/acp/transport/on-demand.ts";
@@ -23,12 +20,12 @@ import { RequestLimits } from "../transports/rest/request-limits.ts";
 import { TenantLimits } from "../transports/rest/tenant-limits.ts";
 import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts";
 import { Admission } from "../transports/websocket/admission.ts";
+import { ConnectionService } from "../transports/websocket/connection-service.ts";
 import { Heartbeat } from "../transports/websocket/heartbeat.ts";
 import { UpgradeGuard } from "../transports/websocket/upgrade-guard.ts";
 import { GatewayWebSocketServer } from "../transports/websocket/websocket-server.ts";
 import type { Core } from "./core.ts";
-import { createMessageHandlers } from "./handlers.ts";
-import type { Services } from "./modules.ts";
+import type { Modules } from "./modules.ts";
 
 /** Connections of clients on every surface. */
 export interface Transports {
@@ -46,16 +43,13 @@ export interface Transports {
   close(): Promise<void>;
 }
 
-export async function createTransports(
-  core: Core,
-  parts: SessionParts,
-  services: Services,
-  operations: Operations<SessionCall>,
-  listener: HttpListener,
-): Promise<Transports> {
+export async function createTransports(core: Core, modules: Modules, listener: HttpListener): Promise<Transports> {
   const { config, version, tracing, metrics, log, now, storage, observer, cluster } = core;
-  const { broadcaster, directory, list, activity } = parts;
-  const { access, authenticator, configuration, history, members, sessions, streams, denials } = services;
+  const { broadcaster, directory, list, activity, owners, history, sessions, streams } = modules.sessions;
+  const { access, authenticator, members } = modules.people;
+  const { configuration, configStore } = modules.settings;
+  const { rooms } = modules.rooms;
+  const { denials } = modules.audit;
   const { devMode, allowedOrigins } = config;
   const server = { name: "diminuendo", version };
   const lifecycle = new Lifecycle();
@@ -90,10 +84,11 @@ export async function createTransports(
   const acp: AcpOnDemand = new AcpOnDemand(() => loadAcp({ lifecycle, routingFor: acpRelay?.routingFor }));
   const acpHttp = { gateway: () => acp.get(), guard, access };
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
-  const handlers = createMessageHandlers(core, parts, services, admission);
+  const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, now });
+  const handlers = { ...modules.messages, connection };
   const messages = { handlers, sessions: directory, tracing, log, onOutcome: observer.message, denials };
   const pipeline = new OperationPipeline({
-    operations,
+    operations: modules.operations,
     authenticator,
     devMode,
     sessions: directory,
@@ -133,19 +128,19 @@ export async function createTransports(
     onConnections: (count) => metrics.connections.set(count),
   });
   const peers = cluster && new (await import("../cluster/rooms/socket-io-relay.ts")).SocketIoRelay(cluster);
-  const socketIo = new SocketIoEndpoint({ guard, rooms: services.rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, log });
+  const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, log });
   const http = createHttpServer({
     server: listener.server,
     pipeline: relay?.requests ?? pipeline,
     acp: acpRequests,
     access,
-    limits: new RequestLimits(config, new TenantLimits(services.configStore, now), now, core.gateways),
+    limits: new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways),
     origins,
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,
-    hooks: { integrations: services.integrations.service, automationWebhooks: services.automations.receiver, gate: core.gate },
-    answers: services.notifications.answers,
+    hooks: { integrations: modules.integrations.service, automationWebhooks: modules.automations.automations.receiver, gate: core.gate },
+    answers: modules.notifications.answers,
     tracing,
     log,
     webSockets: [sockets, acpSockets],
@@ -172,13 +167,13 @@ export async function createTransports(
       lifecycle.end();
       sockets.announceShutdown(reason);
       streams.announceShutdown(reason, NOT_RELAYED);
-      await Promise.all([...closePublic(), streams.closeAll(NOT_RELAYED), services.rooms.handOver()]);
+      await Promise.all([...closePublic(), streams.closeAll(NOT_RELAYED), rooms.handOver()]);
     },
     evict(sessionId) {
       relay?.evict(sessionId);
       acpRelay?.links.closeSession(sessionId);
       streams.closeSession(sessionId);
-      parts.owners.evict(sessionId);
+      owners.evict(sessionId);
     },
     async closeConnections() {
       await Promise.all([...closePublic(), streams.closeAll(), relay?.closeConnections(), acpRelay?.links.closeAll()]);

@@ -2,21 +2,28 @@ import { serializeError, serializeTurnQueued } from "../../generated/gateway/ser
 import { EventLog } from "../../packages/event-log/event-log.ts";
 import { LogBroadcaster } from "../../packages/event-log/log-broadcaster.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
-import type { Core } from "../app/core.ts";
+import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { Podium } from "../agents/podium/podium.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import { Uploads } from "../files/uploads/uploads.ts";
-import { ActivityFeed } from "../sessions/activity/activity-feed.ts";
-import { Provisions } from "../sessions/agent/provisions.ts";
-import { AgentHosts } from "../sessions/hosting/agent-hosts.ts";
-import { Broadcaster } from "../sessions/log/broadcaster.ts";
-import { OwnerCalls } from "../sessions/owners/owner-calls.ts";
-import { SessionDirectory } from "../sessions/session-directory.ts";
-import { SessionList } from "../sessions/session-list.ts";
-import { SessionRecords } from "../sessions/session-records.ts";
+import { ActivityFeed } from "./activity/activity-feed.ts";
+import { Provisions } from "./agent/provisions.ts";
+import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
+import { Broadcaster } from "./log/broadcaster.ts";
+import { OwnerCalls } from "./owners/owner-calls.ts";
+import { SessionDirectory } from "./session-directory.ts";
+import { SessionList } from "./session-list.ts";
+import type { SessionOwners } from "./session-owners.ts";
+import type { SessionRecord } from "./session-record.ts";
+import { SessionRecords } from "./session-records.ts";
 
 /** The sessions of all tenants, with what their turns write to and are charged by. */
 export interface SessionParts {
+  catalogue: AgentCatalogue;
+  /** Null if no agents run on Podium. */
+  podium: Podium | null;
   broadcaster: Broadcaster;
   /** Publishes the events of rooms, which are committed together with those of sessions. */
   roomBroadcaster: LogBroadcaster;
@@ -40,28 +47,36 @@ const DISK_FULL = {
   message: "The gateway's disk is full. New events are delayed until space is available.",
 } as const;
 
-export function createSessionParts({ storage, observer, catalogue, podium, config, gate, gateways, cluster, now }: Core): SessionParts {
+/** @param cluster null for a single gateway */
+export function createSessionParts(
+  context: ModuleContext,
+  { catalogue, podium }: Pick<SessionParts, "catalogue" | "podium">,
+  cluster: { readonly hosts: HostKeeper; readonly sessions: SessionOwners } | null,
+): SessionParts {
+  const { storage, config, gate, gateways, metrics, log, warn, now } = context;
   const broadcaster = new Broadcaster(gateways);
   const roomBroadcaster = new LogBroadcaster();
   const eventLog = new EventLog({
     target: storage,
     publish: (committed) => {
-      observer.committed(committed);
+      for (const { firstSeq, lastSeq } of committed) metrics.events.inc(lastSeq - firstSeq + 1);
       broadcaster.publish(committed);
       const ofRooms = committed.filter(({ logId }) => roomBroadcaster.participants(logId).size > 0);
       if (ofRooms.length === 0) return;
-      observer.roomsCommitted(ofRooms);
+      for (const { firstSeq, lastSeq } of ofRooms) metrics.roomEvents.inc(lastSeq - firstSeq + 1);
       roomBroadcaster.publish(ofRooms);
     },
     onStall: (stalled, reason, sessionIds) => {
-      observer.stall(stalled, reason);
-      if (stalled) broadcaster.sendToSessions(sessionIds, textFrame(serializeError(DISK_FULL)));
+      metrics.storageStalled.set(stalled ? 1 : 0);
+      if (!stalled) return log.info("disk has space again");
+      log.error({ reason }, "disk full, events are delayed");
+      broadcaster.sendToSessions(sessionIds, textFrame(serializeError(DISK_FULL)));
     },
     now,
   });
   const budgets = new BudgetStore(storage);
   const credits = new CreditLedger(storage, budgets, now);
-  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, warn: observer.warn, now });
+  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, warn, now });
   const provisions = new Provisions();
   provisions.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts);
@@ -77,11 +92,11 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     releaseCredits: (...orphans) => credits.releaseOrphans(...orphans),
     creditsFor: (record, tenantId) => credits.forSession(tenantId, record.id, catalogue.pricing(record.agentType)),
     isWatched: (sessionId) => broadcaster.participants(sessionId).size > 0,
-    onTurn: observer.turn,
+    onTurn: (...turn) => observeTurn(context, ...turn),
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
     onQueued: (sessionId, turn, position, sender) =>
       broadcaster.sendToSessions([sessionId], textFrame(serializeTurnQueued({ sessionId, turn, position })), sender),
-    warn: observer.warn,
+    warn,
     now,
   });
   const owners = new OwnerCalls(directory, gateways);
@@ -94,6 +109,8 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     recentSessions: async (tenantId, limit) => (await list.page(tenantId, { limit, includeArchived: false })).sessions,
   });
   return {
+    catalogue,
+    podium,
     broadcaster,
     roomBroadcaster,
     eventLog,
@@ -107,5 +124,28 @@ export function createSessionParts({ storage, observer, catalogue, podium, confi
     uploads,
     provisions,
     hosts,
+  };
+}
+
+/** Reports the start of a turn. The returned function reports its end. */
+function observeTurn(
+  { metrics, tracing, log }: ModuleContext,
+  tenantId: string,
+  { id: sessionId, agentType }: SessionRecord,
+  turnId: string,
+): (outcome: string) => void {
+  metrics.runningTurns.inc();
+  log.info({ tenantId, sessionId, turnId, agentType }, "turn started");
+  const span = tracing.start("turn", {
+    "diminuendo.tenant_id": tenantId,
+    "diminuendo.session_id": sessionId,
+    "diminuendo.turn_id": turnId,
+    "diminuendo.agent_type": agentType,
+  });
+  return (outcome) => {
+    metrics.runningTurns.dec();
+    metrics.turns.inc({ agent_type: agentType, outcome });
+    log.info({ tenantId, sessionId, turnId, agentType, outcome }, "turn ended");
+    span.end(outcome === "ok" || outcome === "stopped" ? undefined : outcome);
   };
 }

@@ -1,4 +1,4 @@
-import type { PurgeStep } from "../../features/tenants/purges.ts";
+import type { PurgeStep } from "../../core/modules/module.ts";
 import type { Cluster } from "../cluster.ts";
 import { AccessFollower, type AccessFollowerOptions } from "./access-follower.ts";
 import { PlatformFollower, type PlatformFollowerOptions } from "./platform-follower.ts";

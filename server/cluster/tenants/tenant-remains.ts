@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { PurgeStep } from "../../core/modules/module.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
-import type { PurgeStep } from "../../features/tenants/purges.ts";
 import type { Cluster } from "../cluster.ts";
 
 /** Number of logs that one statement removes. */

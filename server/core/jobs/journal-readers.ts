@@ -94,11 +94,6 @@ export class JournalReaders {
     gateways.onGone(() => this.#reconsider());
   }
 
-  /** Names of all readers. */
-  get names(): readonly string[] {
-    return this.#definitions.map(({ name }) => name);
-  }
-
   /** Adds a reader. In the journal of a tenant that it has not read yet, it begins with the first entry. */
   defineReader(definition: ReaderDefinition): void {
     this.#definitions.push(definition);

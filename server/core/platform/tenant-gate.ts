@@ -4,37 +4,11 @@ import { GatewayError } from "../request/gateway-error.ts";
 /** State of a tenant in which nothing runs. */
 export type ClosedState = Exclude<TenantState, "active">;
 
-/**
- * A part of the gateway that keeps connections, work or data of tenants. Each method may be called again, also after a kill. In a cluster,
- * every gateway stops and resumes its parts, and one of them purges.
- */
-export interface TenantPart {
-  /** Identifies the part in the log and in the progress of a purge. */
-  readonly name: string;
-  /** Ends the connections and the work of a tenant, and closes its files. The gate rejects the tenant already. */
-  stop?(tenantId: string): Promise<void>;
-  /** Continues the work of a tenant. The gate admits the tenant already. */
-  resume?(tenantId: string): Promise<void>;
-  /** Removes the data of a stopped tenant that is outside of its folder. Its registry still exists. */
-  purge?(tenantId: string): Promise<void>;
-}
-
 /** Decides which tenants can be used. Has the states in memory, so that a check reads no file. */
 export class TenantGate {
   readonly #closed = new Map<string, ClosedState>();
-  readonly #parts: TenantPart[] = [];
   /** Work that has passed the gate and is not complete, with its tenant. */
   readonly #running = new Map<Promise<unknown>, string>();
-
-  /** Parts in the order in which they were added. */
-  get parts(): readonly TenantPart[] {
-    return this.#parts;
-  }
-
-  /** Adds a part. Add all parts while the services are created. */
-  addPart(part: TenantPart): void {
-    this.#parts.push(part);
-  }
 
   /** Whether a tenant can be used. True for one that does not exist yet. */
   isActive(tenantId: string): boolean {

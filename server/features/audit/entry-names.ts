@@ -1,28 +1,20 @@
+import type { AuditName } from "../../core/modules/module.ts";
 import { CONTAINS_WORDS } from "../../core/storage/fold-text.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 
-/** Tables with the names of originators and resources: the prefix of the path or actor before the ID, table, ID and name. */
-const ACTORS = [
-  ["user:", "members", "user_id", "email"],
-  ["key:", "api_keys", "id", "name"],
-] as const;
-const SUBJECTS = [
-  ["sessions/", "sessions", "id", "name"],
-  ["members/", "members", "user_id", "email"],
-  ["api-keys/", "api_keys", "id", "name"],
-  ["files/", "files", "id", "name"],
-  ["automations/", "automations", "id", "name"],
-  ["invitations/", "invitations", "id", "email"],
-  ["webhooks/", "webhooks", "id", "description"],
-] as const;
+/** Tables with the names of originators. */
+const ACTORS: readonly AuditName[] = [
+  { prefix: "user:", table: "members", id: "user_id", name: "email" },
+  { prefix: "key:", table: "api_keys", id: "id", name: "name" },
+];
 
-type Source = readonly [prefix: string, table: string, id: string, name: string];
+/** Returns columns with the current names of an entry's originator and resource, which the journal itself does not contain. */
+export function nameColumns(subjects: readonly AuditName[]): string {
+  return `${nameOf("actor", ACTORS)} AS actor_name, ${nameOf("subject", subjects)} AS subject_name`;
+}
 
-/** Columns with the current names of an entry's originator and resource, which the journal itself does not contain. */
-export const NAME_COLUMNS = `${nameOf("actor", ACTORS)} AS actor_name, ${nameOf("subject", SUBJECTS)} AS subject_name`;
-
-function nameOf(column: string, sources: readonly Source[]): string {
-  const cases = sources.map(([prefix, table, id, name]) => {
+function nameOf(column: string, sources: readonly AuditName[]): string {
+  const cases = sources.map(({ prefix, table, id, name }) => {
     const rest = `substr(${column}, ${prefix.length + 1})`;
     return `WHEN substr(${column}, 1, ${prefix.length}) = '${prefix}' THEN (SELECT nullif(${name}, '') FROM ${table} WHERE ${id} = ${rest})`;
   });
@@ -34,16 +26,16 @@ function nameOf(column: string, sources: readonly Source[]): string {
  *
  * @param word a result of `foldText`
  */
-export function containsWord(word: string): [condition: string, ...SqlValue[]] {
+export function containsWord(word: string, subjects: readonly AuditName[]): [condition: string, ...SqlValue[]] {
   const columns = ["type", "subject", "actor"].map((column) => `${column} LIKE ? ESCAPE '\\'`);
   const pattern = `%${word.replace(/[\\%_]/g, "\\$&")}%`;
-  const named = (column: string, sources: readonly Source[]) => {
+  const named = (column: string, sources: readonly AuditName[]) => {
     const found = sources.map(
-      ([prefix, table, id, name]) => `SELECT '${prefix}' || ${id} FROM ${table} WHERE ${CONTAINS_WORDS}(${name}, ?)`,
+      ({ prefix, table, id, name }) => `SELECT '${prefix}' || ${id} FROM ${table} WHERE ${CONTAINS_WORDS}(${name}, ?)`,
     );
     return `${column} IN (${found.join(" UNION ALL ")})`;
   };
-  const conditions = [...columns, named("actor", ACTORS), named("subject", SUBJECTS)];
-  const words = Array<string>(ACTORS.length + SUBJECTS.length).fill(word);
+  const conditions = [...columns, named("actor", ACTORS), named("subject", subjects)];
+  const words = Array<string>(ACTORS.length + subjects.length).fill(word);
   return [`(${conditions.join(" OR ")})`, ...columns.map(() => pattern), ...words];
 }

@@ -1,9 +1,10 @@
 import type { EntryOrder } from "../../../generated/gateway/types.ts";
+import type { AuditName } from "../../core/modules/module.ts";
 import { foldText } from "../../core/storage/fold-text.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { containsWord, NAME_COLUMNS } from "./entry-names.ts";
+import { containsWord, nameColumns } from "./entry-names.ts";
 
 /** An entry, with names that people know. */
 export interface JournalRow extends StoredEntry {
@@ -58,9 +59,12 @@ const SCOPES: Readonly<Record<EntryScope, string>> = {
 /** Reads the journal of a tenant. */
 export class JournalReader {
   readonly #storage: Pick<Storage, "query">;
+  readonly #subjects: () => readonly AuditName[];
 
-  constructor(storage: Pick<Storage, "query">) {
+  /** @param subjects returns the tables with the names of resources. The scope `audit` and searches need at least one. */
+  constructor(storage: Pick<Storage, "query">, subjects: () => readonly AuditName[] = () => []) {
     this.#storage = storage;
+    this.#subjects = subjects;
   }
 
   /** Returns the ID of the entry with a number; null if there is none. */
@@ -90,12 +94,13 @@ export class JournalReader {
     const isForward = order === "oldest";
     // A cursor may point before the entries that still exist, or behind those of a journal that was restored from a backup.
     let position = isForward ? Math.max(start ?? 0, oldest - 1) : Math.min(start ?? newest + 1, newest + 1);
-    const { conditions, params } = conditionsOf(filter);
+    const subjects = this.#subjects();
+    const { conditions, params } = conditionsOf(filter, subjects);
     const rows: JournalRow[] = [];
     for (let query = 0; query < QUERIES; query++) {
       if (isForward ? position >= newest : position <= oldest) return { rows, reached: position, isComplete: true };
       const [low, high] = isForward ? [position + 1, position + EXAMINED] : [position - EXAMINED, position - 1];
-      const columns = scope === "audit" ? `*, ${NAME_COLUMNS}` : "*";
+      const columns = scope === "audit" ? `*, ${nameColumns(subjects)}` : "*";
       const sql = `SELECT ${columns} FROM journal WHERE sequence BETWEEN ? AND ? AND ${[SCOPES[scope], ...conditions].join(" AND ")}
         ORDER BY sequence ${isForward ? "ASC" : "DESC"} LIMIT ?`;
       rows.push(...(await this.#query<JournalRow>(tenantId, sql, [low, high, ...params, limit - rows.length])));
@@ -111,7 +116,10 @@ export class JournalReader {
   }
 }
 
-function conditionsOf({ type, subject, actor, from, to, search }: EntryFilter): { conditions: string[]; params: SqlValue[] } {
+function conditionsOf(
+  { type, subject, actor, from, to, search }: EntryFilter,
+  subjects: readonly AuditName[],
+): { conditions: string[]; params: SqlValue[] } {
   const types = type?.split(",").filter((name) => name !== "") ?? [];
   const parts: [condition: string, ...SqlValue[]][] = [];
   if (types.length > 0)
@@ -121,6 +129,6 @@ function conditionsOf({ type, subject, actor, from, to, search }: EntryFilter): 
   if (from !== undefined) parts.push(["time >= ?", Date.parse(from)]);
   if (to !== undefined) parts.push(["time < ?", Date.parse(to)]);
   const words = search === undefined ? [] : foldText(search).split(/\s+/);
-  parts.push(...words.filter((word) => word !== "").map(containsWord));
+  parts.push(...words.filter((word) => word !== "").map((word) => containsWord(word, subjects)));
   return { conditions: parts.map(([condition]) => condition), params: parts.flatMap(([, ...params]) => params) };
 }

@@ -1,37 +1,70 @@
-import type { Core } from "../../app/core.ts";
-import type { Services } from "../../app/modules.ts";
-import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
-import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { People } from "../../identity/people/people-module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
 import { toEntry } from "../audit/present-entry.ts";
+import type { Settings } from "../settings/settings-module.ts";
+import { AgentTurns } from "./agent-turns.ts";
+import { AutomationRunsOperations } from "./automation-runs-operations.ts";
 import { AutomationStore } from "./automation-store.ts";
 import { Automations } from "./automations.ts";
+import { AutomationsOperations } from "./automations-operations.ts";
 import { entryReader } from "./entry-reader.ts";
 import { fireJob } from "./fire-job.ts";
 import { runJob } from "./run-job.ts";
 import { RunStore } from "./run-store.ts";
+import { AutomationRunStepsOperations } from "./steps/automation-run-steps-operations.ts";
 import { Decisions } from "./steps/decisions.ts";
 import { StepStore } from "./steps/step-store.ts";
 import { stopJob, withStops } from "./stop-job.ts";
 import { SealedWebhooks } from "./webhook-secrets.ts";
 
-/** Creates the automations of all tenants, and defines their jobs. */
-export function createAutomations(
-  { storage, gateways, now }: Core,
-  { directory, broadcaster }: SessionParts,
-  { jobs, readers, members, background, agentTurns: agents }: Pick<Services, "jobs" | "readers" | "members" | "background" | "agentTurns">,
-  secrets: SealedSecrets,
-): Automations {
-  const automations = new AutomationStore(storage);
-  const runs = new RunStore(storage);
-  const memberOf = (tenantId: string, userId: string) => members.current(tenantId, userId);
-  jobs.defineJob(fireJob(automations, now));
-  const steps = new StepStore(storage);
+export function automationsModule(
+  { storage, gateways, secrets, log, now }: ModuleContext,
+  { directory, broadcaster, catalogue, owners, sessions, turns, background }: Sessions,
+  { memberOf }: People,
+  { defaultAgent, hasProject }: Settings,
+) {
+  const agents = new AgentTurns({
+    owners,
+    turns,
+    broadcaster,
+    memberOf,
+    log,
+    sessions,
+    background,
+    gateways,
+    storage,
+    catalogue,
+    defaultAgent,
+  });
   const decisions = new Decisions();
   if (gateways.isCluster) decisions.follow(storage);
-  jobs.defineJob(runJob({ storage, automations, runs, steps, decisions, agents, memberOf, now }));
-  // Also alone, as the data may come from a cluster.
-  jobs.defineJob(stopJob(storage, background));
-  const reader = entryReader({ storage, automations, runs, broadcaster, memberOf, presentEntry: toEntry, now });
-  readers.defineReader(gateways.isCluster ? withStops(reader) : reader);
-  return new Automations({ storage, automations, runs, steps, decisions, webhooks: new SealedWebhooks(secrets), directory, now });
+  const stores = {
+    storage,
+    automations: new AutomationStore(storage),
+    runs: new RunStore(storage),
+    steps: new StepStore(storage),
+    decisions,
+    webhooks: new SealedWebhooks(secrets),
+    now,
+  };
+  const automations = new Automations({ ...stores, directory });
+  const reader = entryReader({ ...stores, broadcaster, memberOf, presentEntry: toEntry });
+  const checkAgent = (agentType: string) => void catalogue.check(agentType);
+  return {
+    automations,
+    agentTurns: agents,
+    operations: {
+      automations: new AutomationsOperations({ ...stores, checkAgent, catalogue, defaultAgent, hasProject }),
+      automationRuns: new AutomationRunsOperations(stores),
+      automationRunSteps: new AutomationRunStepsOperations(stores),
+    },
+    // A single gateway needs `stopJob` too, as its data may come from a cluster.
+    jobs: [fireJob(stores.automations, now), runJob({ ...stores, agents, memberOf }), stopJob(storage, background)],
+    readers: [gateways.isCluster ? withStops(reader) : reader],
+    encryptedColumns: [{ table: "automations", column: "secrets", path: "automations", names: "id" }],
+    auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],
+    onMemberRemoval: (...member) => automations.endingsOf(...member),
+    startTenant: (tenantId) => automations.openTenant(tenantId),
+  } satisfies Module & { automations: Automations; agentTurns: AgentTurns };
 }

@@ -6,12 +6,14 @@ import type { SealedRecord } from "../../core/security/sealed-record.ts";
 import { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
+import { PROVIDER_SECRETS } from "../../identity/people/people-module.ts";
 import { ProviderStore } from "../../identity/people/providers/provider-store.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { IntegrationStore } from "../integrations/integration-store.ts";
+import { INTEGRATION_SECRETS } from "../integrations/integrations-module.ts";
 import { KeyRotation } from "./key-rotation.ts";
-import { SEALED_COLUMNS, sealedColumn } from "./sealed-column.ts";
+import { sealedColumn } from "./sealed-column.ts";
 
 const [OLD, NEW] = ["old", "new"].map((id) => ({ id, value: randomBytes(32).toString("base64") })) as [Key, Key];
 const SIGNAL = new AbortController().signal;
@@ -107,7 +109,7 @@ test("secrets in the registry receive the new key, too: those of sign-in provide
   await written.providers.write("acme", provider, "a secret", null, BY_GATEWAY);
   const connection = { name: "github", settings: {}, secrets: { token: "a token" } };
   await written.integrations.write("acme", connection, "ada", null, { origin: BY_GATEWAY, userId: "ada", now: 0 });
-  const sources = SEALED_COLUMNS.map((column) => sealedColumn(storage, column));
+  const sources = [PROVIDER_SECRETS, INTEGRATION_SECRETS].map((column) => sealedColumn(storage, column));
   const { reencrypted, unreadable } = await new KeyRotation(stores([NEW, OLD]).sealer, sources).rotate("acme", SIGNAL);
   expect([reencrypted, unreadable]).toEqual([2, []]);
   const { providers, integrations } = stores([NEW]);

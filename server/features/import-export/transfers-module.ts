@@ -1,42 +1,52 @@
-import type { Core } from "../../app/core.ts";
-import type { Services } from "../../app/modules.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { People } from "../../identity/people/people-module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { Automations } from "../automations/automations.ts";
+import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { RoomTransfer } from "../rooms/room-transfer.ts";
+import type { Settings } from "../settings/settings-module.ts";
+import type { SkillsService } from "../skills/skills-service.ts";
+import type { SessionStore } from "./session-store.ts";
 import { TransferJobs } from "./transfer-jobs.ts";
+import type { TransferServices } from "./transfer-services.ts";
 import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts";
 
-/** The endpoints of exports and imports. */
-export interface Transfers {
-  readonly exports: ExportsOperations;
-  readonly imports: ImportsOperations;
+export interface TransfersModuleOptions {
+  readonly automations: Automations;
+  readonly rooms: RoomDirectory;
+  readonly skills: SkillsService;
+  /** Loads the store of the cluster's sessions; null without a cluster. */
+  readonly sharedStore: (() => Promise<SessionStore>) | null;
 }
 
-/** Creates the endpoints of exports and imports, and defines their jobs. */
-export function createTransfers(
-  { storage, catalogue, gate, gateways, cluster, now }: Core,
-  { uploads, directory, broadcaster }: SessionParts,
-  { jobs, automations, ...stores }: Pick<Services, "jobs" | "automations" | "configStore" | "members" | "roles" | "rooms" | "skills">,
-): Transfers {
-  const sessionStore = async () =>
-    cluster === null
-      ? new (await import("./session-store.ts")).LocalSessionStore(storage)
-      : new (await import("../../cluster/tenants/shared-session-store.ts")).SharedSessionStore(storage.layout, cluster.logs);
-  const services = {
-    ...stores,
-    rooms: new RoomTransfer(gateways, stores.rooms),
+export function transfersModule(
+  { storage, gateways, now }: ModuleContext,
+  { uploads, directory, broadcaster, catalogue }: SessionParts,
+  { members, roles }: People,
+  { configStore }: Settings,
+  { automations, rooms, skills, sharedStore }: TransfersModuleOptions,
+) {
+  const services: TransferServices = {
     storage,
     gateways,
-    sessionStore,
-    catalogue,
+    sessionStore: sharedStore ?? (async () => new (await import("./session-store.ts")).LocalSessionStore(storage)),
     uploads,
+    catalogue,
     directory,
     broadcaster,
+    configStore,
+    members,
+    roles,
+    rooms: new RoomTransfer(gateways, rooms),
+    skills,
     automations: automations.stores,
     now,
   };
   const transfers = new TransferJobs(services);
-  jobs.defineJob(transfers.exporting);
-  jobs.defineJob(transfers.importing);
-  gate.addPart({ name: "imports", stop: (tenantId) => transfers.stop(tenantId), purge: (tenantId) => transfers.purge(tenantId) });
-  return { exports: new ExportsOperations(services), imports: new ImportsOperations(services) };
+  return {
+    operations: { exports: new ExportsOperations(services), imports: new ImportsOperations(services) },
+    jobs: [transfers.exporting, transfers.importing],
+    purge: { name: "imports", run: (tenantId) => transfers.purge(tenantId) },
+    closeTenant: (tenantId) => transfers.stop(tenantId),
+  } satisfies Module;
 }

@@ -1,31 +1,27 @@
 import type { SessionRepository } from "../../../generated/gateway/types.ts";
-import type { Core } from "../../app/core.ts";
+import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
-import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { isResponsible } from "../../core/util/responsible.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import { CheckoutsOperations } from "./github/checkouts-operations.ts";
 import { GitProxy } from "./github/git-proxy.ts";
 import { GithubIntegration } from "./github/github-integration.ts";
+import { GithubJournal } from "./github/github-journal.ts";
+import { GithubOperations } from "./github/github-operations.ts";
 import { GithubRepositories } from "./github/github-repositories.ts";
 import { SessionBranches } from "./github/session-branches.ts";
 import { IntegrationStore } from "./integration-store.ts";
+import { IntegrationsOperations } from "./integrations-operations.ts";
 import { IntegrationsService } from "./integrations-service.ts";
 
-/** Connections of tenants to other services, and what they are used for. */
-export interface Integrations {
-  service: IntegrationsService;
-  store: IntegrationStore;
-  github: GithubIntegration;
-  repositories: GithubRepositories;
-}
+export const INTEGRATION_SECRETS: EncryptedColumn = { table: "integrations", column: "secrets", path: "integrations", names: "name" };
 
 /** @param changed see `GithubRepositoriesOptions` */
-export function createIntegrations(
-  { storage, gateways, gate, config, observer: { warn }, now }: Core,
+export function integrationsModule(
+  { storage, gateways, gate, config, secrets, warn, now }: ModuleContext,
   { directory, owners, provisions }: SessionParts,
-  secrets: SealedSecrets,
   changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>,
-): Integrations {
+) {
   const store = new IntegrationStore(storage, secrets);
   const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, warn });
   const github = new GithubIntegration(service, config.integrationNetworks);
@@ -60,5 +56,24 @@ export function createIntegrations(
     resumeAll().catch((error: unknown) => warn("", "", "continuing with repositories failed", error));
   });
   provisions.add((starting) => repositories.provide(starting));
-  return { service, store, github, repositories };
+  const journal = new GithubJournal(storage);
+  return {
+    service,
+    repositories,
+    operations: {
+      github: new GithubOperations(github, journal),
+      checkouts: new CheckoutsOperations(repositories, journal),
+      integrations: new IntegrationsOperations(service, store),
+    },
+    encryptedColumns: [INTEGRATION_SECRETS],
+    stop: () => Promise.all([service.close(), repositories.close()]),
+    async startTenant(tenantId) {
+      await service.openTenant(tenantId);
+      await repositories.resume(tenantId);
+    },
+    stopTenant: (tenantId) => service.stopTenant(tenantId),
+    async closeTenant(tenantId) {
+      await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => repositories.end(record.id)));
+    },
+  } satisfies Module & { service: IntegrationsService; repositories: GithubRepositories };
 }

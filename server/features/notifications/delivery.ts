@@ -1,7 +1,6 @@
 import type { NotificationChannel, NotificationKind } from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
-import type { JobContext, JobType } from "../../core/jobs/job.ts";
-import type { JobRunner } from "../../core/jobs/job-runner.ts";
+import type { JobContext, JobDefinition, JobType } from "../../core/jobs/job.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
@@ -48,11 +47,13 @@ export class DeliveryService {
     this.#options = options;
   }
 
-  defineJobs(runner: Pick<JobRunner, "defineJob">): void {
+  get jobs(): [JobDefinition<NewItem>, JobDefinition<Delivery>, JobDefinition<Pick<Delivery, "itemId">>] {
     const limits = { timeLimit: TIME_LIMIT_MS, removeWhenDone: true };
-    runner.defineJob({ type: NOTIFY, ...limits, run: (notice, { tenantId }) => this.tell(tenantId, notice) });
-    runner.defineJob({ type: DELIVER, ...limits, run: (delivery, context) => this.#deliver(delivery, context) });
-    runner.defineJob({ type: CLEAR, ...limits, run: ({ itemId }, context) => this.#clear(itemId, context) });
+    return [
+      { type: NOTIFY, ...limits, run: (notice, { tenantId }) => this.tell(tenantId, notice) },
+      { type: DELIVER, ...limits, run: (delivery, context) => this.#deliver(delivery, context) },
+      { type: CLEAR, ...limits, run: ({ itemId }, context) => this.#clear(itemId, context) },
+    ];
   }
 
   /** Returns the statements that notify a person; none if they have left the tenant. @throws GatewayError CONFIG_UNAVAILABLE */

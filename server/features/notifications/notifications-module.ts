@@ -1,8 +1,8 @@
-import type { Core } from "../../app/core.ts";
-import type { Services } from "../../app/modules.ts";
-import type { EncryptionKeys } from "../../core/security/encryption-keys.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { permittedHost, restrictedFetch } from "../../core/security/restricted-fetch.ts";
-import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { People } from "../../identity/people/people-module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { Settings } from "../settings/settings-module.ts";
 import { EmailChannel } from "./channels/email-channel.ts";
 import { PushChannel } from "./channels/push-channel.ts";
 import { PushKeys } from "./channels/push-keys.ts";
@@ -18,33 +18,17 @@ import { RequestAnswers } from "./requests/answers.ts";
 import { Reminders } from "./requests/reminders.ts";
 import { NotificationSettingsStore } from "./settings/settings-store.ts";
 
-/** Parts of the gateway that tell people what happens. */
-export interface Notifications {
-  readonly settings: NotificationsOperations;
-  readonly inbox: InboxOperations;
-  readonly answers: RequestAnswers;
-  /** Removes old notifications of some tenants. Logs failures. */
-  sweep(tenantIds: readonly string[]): Promise<void>;
-}
-
 /** Time for which notifications are kept, in ms. */
 const KEPT_MS = 90 * 24 * 60 * 60 * 1000;
 /** Time for which the owner of a session may delay the notifications of a tenant, in ms. */
 const OWNER_MS = 5000;
 
-export function createNotifications(
-  { storage, config, gateways, observer: { warn }, now }: Core,
-  { broadcaster, directory }: SessionParts,
-  {
-    jobs,
-    readers,
-    members,
-    platform,
-    configStore,
-    background: sessions,
-  }: Pick<Services, "jobs" | "readers" | "members" | "platform" | "configStore" | "background">,
-  encryptionKeys: EncryptionKeys,
-): Notifications {
+export function notificationsModule(
+  { storage, platform, config, gateways, encryptionKeys, warn, now }: ModuleContext,
+  { broadcaster, directory, background: sessions }: Sessions,
+  { members }: People,
+  { configStore }: Settings,
+) {
   const { publicUrl, webhookNetworks, reminderMs } = config;
   const inbox = new InboxStore(storage);
   const settings = new NotificationSettingsStore(configStore);
@@ -67,24 +51,34 @@ export function createNotifications(
       () => false,
     );
   const watch = new JournalWatch({ storage, members, broadcaster, isWatchedElsewhere, settings, inbox, feed, delivery, reminders });
-  delivery.defineJobs(jobs);
-  jobs.defineJob(reminders.job);
-  readers.defineReader({
-    name: "notifications",
-    read: (tenantId, entries) => watch.read(tenantId, entries),
-    announce: (tenantId, entries) => watch.announce(tenantId, entries),
-  });
   // The first start of the gateway creates them.
   pushKeys.get().catch((error: unknown) => warn("", "", "creating the keys for push messages failed", error));
   return {
-    settings: new NotificationsOperations({ settings, channels, storage, pushKeys, isPermitted: permittedHost(webhookNetworks), now }),
-    inbox: new InboxOperations(inbox, now),
     answers: new RequestAnswers({ links, inbox, directory, members, sessions }),
+    operations: {
+      notifications: new NotificationsOperations({
+        settings,
+        channels,
+        storage,
+        pushKeys,
+        isPermitted: permittedHost(webhookNetworks),
+        now,
+      }),
+      inbox: new InboxOperations(inbox, now),
+    },
+    jobs: [...delivery.jobs, reminders.job],
+    readers: [
+      {
+        name: "notifications",
+        read: (tenantId, entries) => watch.read(tenantId, entries),
+        announce: (tenantId, entries) => watch.announce(tenantId, entries),
+      },
+    ],
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) {
         const removing = inbox.removeBefore(tenantId, now() - KEPT_MS);
         await removing.catch((error: unknown) => warn(tenantId, "", "removing old notifications failed", error));
       }
     },
-  };
+  } satisfies Module & { answers: RequestAnswers };
 }

@@ -1,48 +1,68 @@
-import type { Core } from "../../app/core.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
-import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { ConfigStore } from "../settings/config-store.ts";
+import type { RoomsFile } from "../../../generated/gateway/types.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { People } from "../../identity/people/people-module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { AgentTurns } from "../automations/agent-turns.ts";
+import type { Settings } from "../settings/settings-module.ts";
+import { AgentStore } from "./agents/agent-store.ts";
+import { answerJob } from "./agents/answer-job.ts";
+import { RoomAgents } from "./agents/room-agents.ts";
 import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
 import { GUEST } from "./room-user.ts";
+import { RoomsOperations } from "./rooms-operations.ts";
+import { RoomsService } from "./rooms-service.ts";
 
-/** Creates the rooms of all tenants. */
-export function createRooms(
-  core: Core,
-  parts: SessionParts,
-  services: { members: MemberDirectory; configStore: ConfigStore },
-): RoomDirectory {
-  const { storage, gate, gateways, cluster, config, metrics, predefinedRooms = {}, observer, now } = core;
-  const rooms = new RoomDirectory({
-    storage,
-    eventLog: parts.eventLog,
-    broadcaster: parts.roomBroadcaster,
-    store: services.configStore,
-    predefined: predefinedRooms,
-    gate,
-    gateways,
-    shared: cluster && sharedRooms(cluster),
-    hasUser: async (tenantId, userId) =>
-      (config.devMode && userId.startsWith(GUEST)) || (await services.members.read(tenantId, userId)) !== undefined,
-    warn: observer.warn,
-    now,
-  });
-  gate.addPart({ name: "rooms", stop: (tenantId) => rooms.stop(tenantId), purge: (tenantId) => rooms.purge(tenantId) });
-  metrics.countRooms = () => rooms.count();
-  return rooms;
+export interface RoomsModuleOptions {
+  readonly agentTurns: AgentTurns;
+  /** Content of `ROOMS_FILE`. */
+  readonly predefined: RoomsFile;
+  /** Null without a cluster. */
+  readonly shared: SharedRooms | null;
 }
 
-/** Loads the code on first use. */
-function sharedRooms(cluster: Cluster): SharedRooms {
-  const table = async (tenantId: string) =>
-    new (await import("../../cluster/rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
-  return {
-    async logsOf(tenantId, options) {
-      // The sync brings the definitions that the former owner has changed.
-      const [{ SharedRoomLogs }] = await Promise.all([import("../../cluster/rooms/shared-room-logs.ts"), cluster.sync()]);
-      return new SharedRoomLogs(cluster, tenantId, options);
+export function roomsModule(
+  { storage, gate, gateways, config, metrics, unlessFenced, warn, now }: ModuleContext,
+  { eventLog, roomBroadcaster, owners, streams, catalogue }: Sessions,
+  { members, access }: People,
+  { configStore }: Settings,
+  { agentTurns, predefined, shared }: RoomsModuleOptions,
+) {
+  const rooms = new RoomDirectory({
+    storage,
+    eventLog,
+    broadcaster: roomBroadcaster,
+    store: configStore,
+    predefined,
+    gate,
+    gateways,
+    shared,
+    hasUser: async (tenantId, userId) =>
+      (config.devMode && userId.startsWith(GUEST)) || (await members.read(tenantId, userId)) !== undefined,
+    warn,
+    now,
+  });
+  metrics.countRooms = () => rooms.count();
+  const store = new AgentStore(storage, gateways.queue("room-agents"));
+  const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, warn, now });
+  const answering = answerJob({
+    store,
+    turns: agentTurns,
+    agents,
+    async ownerOf(tenantId, { agentsSetBy }) {
+      // No user has added the agents of a predefined room.
+      const userId = agentsSetBy ?? (await members.list(tenantId)).find(({ role }) => role === "owner")?.user_id;
+      return userId === undefined ? null : members.current(tenantId, userId);
     },
-    hasLogs: async (tenantId) => (await table(tenantId)).hasLogs(),
-    purge: async (tenantId) => (await table(tenantId)).purge(),
-  };
+    now,
+  });
+  return {
+    rooms,
+    operations: { rooms: new RoomsOperations({ directory: rooms, agents, streams, access, catalogue }) },
+    messages: { rooms: new RoomsService(rooms, access) },
+    jobs: [answering],
+    purge: { name: "rooms", run: (tenantId) => rooms.purge(tenantId) },
+    sweep: (tenantIds) => rooms.sweep(tenantIds),
+    closeTenant: (tenantId) => rooms.stop(tenantId),
+    close: () => unlessFenced(rooms.close()),
+  } satisfies Module & { rooms: RoomDirectory };
 }

@@ -1,6 +1,6 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { EmbeddingConfig } from "../../core/config/embedding.ts";
-import type { TenantGate, TenantPart } from "../../core/platform/tenant-gate.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { FaultListener } from "../../core/storage/thread-client.ts";
 import { EmbeddingModel } from "./embedding-model.ts";
@@ -29,8 +29,7 @@ const EMBEDDING_MS = 2000;
 const EMBEDDING_PAUSE_MS = 10_000;
 
 /** Keeps the search index of each tenant, and queries it. One thread writes all indexes and another reads them; both start on demand. */
-export class SearchService implements TenantPart {
-  readonly name = "search";
+export class SearchService {
   readonly #options: SearchServiceOptions;
   readonly #indexing: TenantIndexerOptions;
   readonly #queries: LazyThread<QueryCalls>;

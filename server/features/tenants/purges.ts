@@ -1,4 +1,5 @@
 import type { PurgeProgress } from "../../../generated/gateway/types.ts";
+import type { PurgeStep } from "../../core/modules/module.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
@@ -7,12 +8,6 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
-
-/** A step of a purge. It runs again if it fails, or if the gateway is killed before its end is stored. */
-export interface PurgeStep {
-  readonly name: string;
-  run(tenantId: string): Promise<void>;
-}
 
 export interface PurgesOptions {
   readonly platform: PlatformDatabase;

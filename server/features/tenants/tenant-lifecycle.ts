@@ -1,13 +1,23 @@
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
-import type { TenantGate, TenantPart } from "../../core/platform/tenant-gate.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";
 import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
 import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
+
+/** A part of the gateway that keeps connections or work of tenants. Every gateway of a cluster calls both functions, possibly twice in a row. */
+export interface TenantPart {
+  /** Identifies the part in the log and in errors. */
+  readonly name: string;
+  /** Ends the connections and the work of a tenant, and closes its files. The gate rejects the tenant already. */
+  readonly stop?: ((tenantId: string) => Promise<void>) | undefined;
+  /** Continues the work of a tenant. The gate admits the tenant already. */
+  readonly resume?: ((tenantId: string) => Promise<void>) | undefined;
+}
 
 export interface TenantLifecycleOptions {
   readonly platform: PlatformDatabase;

@@ -1,8 +1,5 @@
-import type { Core } from "../../app/core.ts";
-import type { JobRunner } from "../../core/jobs/job-runner.ts";
-import type { JournalReaders } from "../../core/jobs/journal-readers.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { permittedHost, restrictedRequest } from "../../core/security/restricted-fetch.ts";
-import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { JournalReader } from "../audit/journal-reader.ts";
 import { Deliveries } from "./deliveries.ts";
 import { DeliveryStore } from "./delivery-store.ts";
@@ -11,19 +8,17 @@ import { WebhookStore } from "./webhook-store.ts";
 import { WebhooksOperations } from "./webhooks-operations.ts";
 import { webhooksReader } from "./webhooks-reader.ts";
 
-/** Creates the endpoints of webhooks, and what sends their deliveries. */
-export function createWebhooks(
-  { storage, gateways, config, now }: Core,
-  jobs: JobRunner,
-  readers: JournalReaders,
-  secrets: SealedSecrets,
-): WebhooksOperations {
+export function webhooksModule({ storage, gateways, config, secrets, now }: ModuleContext) {
   const networks = config.webhookNetworks;
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(networks), now });
   const sender = new Deliveries({ storage, gateways, webhooks, deliveries, journal: new JournalReader(storage), client, now });
-  jobs.defineJob(sender.job);
-  readers.defineReader(webhooksReader(webhooks, now));
-  return new WebhooksOperations({ storage, webhooks, deliveries, sender, isPermitted: permittedHost(networks), now });
+  return {
+    operations: { webhooks: new WebhooksOperations({ storage, webhooks, deliveries, sender, isPermitted: permittedHost(networks), now }) },
+    jobs: [sender.job],
+    readers: [webhooksReader(webhooks, now)],
+    encryptedColumns: [{ table: "webhooks", column: "secrets", path: "webhooks", names: "id" }],
+    auditNames: [{ prefix: "webhooks/", table: "webhooks", id: "id", name: "description" }],
+  } satisfies Module;
 }

@@ -1,9 +1,9 @@
-import type { Core } from "../../app/core.ts";
-import type { Services } from "../../app/modules.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { OperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { storeOperatorEmail } from "../../core/platform/operator-store.ts";
 import { predefinedGrant } from "../../core/request/role-grant.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { People } from "../people/people-module.ts";
 import type { SignedInPerson } from "../provider/protocol.ts";
 import type { BuiltinIdentity } from "./builtin-identity.ts";
 import { FIRST_TENANT, Operators } from "./operators.ts";
@@ -12,11 +12,11 @@ import { startIdentity } from "./start-identity.ts";
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
   identity: BuiltinIdentity,
-  { config, storage, gate, gateways, now, observer: { warn } }: Core,
-  services: Services,
+  { config, storage, platform, gate, gateways, now, warn }: ModuleContext,
+  people: People,
   { directory: sessions }: SessionParts,
 ): Promise<string | null> {
-  const { access, invitations, members, companies, autoJoin, memberships: index, memberChanges: changes, platform, roleChanges } = services;
+  const { access, invitations, members, companies, autoJoin, memberships: index, memberChanges: changes, roleChanges } = people;
   const operators = new Operators({
     invitations: new OperatorInvitations(platform, now),
     storage,
@@ -41,7 +41,7 @@ export async function startAccounts(
   };
   startIdentity({ identity, invitations, operators, members, companies, index, sessions, storage, admit, storeAddress, onEnded });
   try {
-    await services.operators.reviewAll();
+    await people.operators.reviewAll();
     return await noticeOf(operators, identity.publicUrl, gateways.isCluster);
   } catch (error) {
     // Members can sign in all the same.

@@ -1,0 +1,60 @@
+import type { ModuleContext } from "../core/modules/module.ts";
+import type { Logger } from "../core/observability/logger.ts";
+import { Drain } from "../features/gateways/drain.ts";
+import { ANSWER_MS, type GatewaySetup } from "../features/gateways/gateways-module.ts";
+import { countRunningTurns } from "../features/gateways/lone-gateway.ts";
+import type { SessionStore } from "../features/import-export/session-store.ts";
+import type { SharedRooms } from "../features/rooms/room-directory.ts";
+import type { ConnectStore } from "../features/settings/store-connection.ts";
+import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { Cluster } from "./cluster.ts";
+import { ClusterDrain, type GatewayConnections } from "./drain/cluster-drain.ts";
+import { ClusterHealth } from "./operators/cluster-health.ts";
+import { ClusterRegister } from "./operators/cluster-register.ts";
+import { joinTenants } from "./tenants/join-tenants.ts";
+
+/** The parts that modules use in a cluster in place of local ones. */
+export interface ModuleParts {
+  readonly configStore: () => Promise<ConnectStore>;
+  readonly sessionStore: () => Promise<SessionStore>;
+  readonly rooms: SharedRooms;
+  readonly gateway: (context: ModuleContext, directory: SessionDirectory, name: string) => GatewaySetup;
+  readonly joinTenants: typeof joinTenants;
+}
+
+/**
+ * Returns the cluster's parts for modules. Those of optional features load their code on first use.
+ *
+ * @param connections returns the connections, which are created after the modules
+ */
+export function moduleParts(cluster: Cluster, logger: Logger, connections: () => GatewayConnections): ModuleParts {
+  const roomTable = async (tenantId: string) =>
+    new (await import("./rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
+  return {
+    joinTenants,
+    configStore: async () =>
+      (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, log: logger }),
+    sessionStore: async () =>
+      new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster.storage.layout, cluster.logs),
+    rooms: {
+      async logsOf(tenantId, options) {
+        // The sync brings the definitions that the former owner has changed.
+        const [{ SharedRoomLogs }] = await Promise.all([import("./rooms/shared-room-logs.ts"), cluster.sync()]);
+        return new SharedRoomLogs(cluster, tenantId, options);
+      },
+      hasLogs: async (tenantId) => (await roomTable(tenantId)).hasLogs(),
+      purge: async (tenantId) => (await roomTable(tenantId)).purge(),
+    },
+    gateway({ config, metrics, log }, directory, name) {
+      const moves = new ClusterDrain({ cluster, directory, delayMs: Math.max(config.drainDelay, ANSWER_MS), log });
+      const drain = new Drain(() => moves.finish(connections()), config.drainTime, log);
+      const register = new ClusterRegister(cluster, { runningTurns: () => countRunningTurns(directory), drain: () => drain.begin() });
+      const health = new ClusterHealth(cluster, metrics);
+      const dependencies = [
+        { name: "database", required: true, check: () => health.checkDatabase() },
+        { name: "shared folder", required: true, check: () => health.checkFiles() },
+      ];
+      return { drain, register, dependencies, start: () => register.name(name) };
+    },
+  };
+}

@@ -1,0 +1,33 @@
+import { removeEndedJobs } from "../jobs/job-retention.ts";
+import { JobRunner } from "../jobs/job-runner.ts";
+import { JobsOperations } from "../jobs/jobs-operations.ts";
+import { JournalReaders } from "../jobs/journal-readers.ts";
+import type { Module, ModuleContext } from "./module.ts";
+
+/** Services that run the jobs and journal readers of all modules. */
+export interface Jobs {
+  readonly runner: JobRunner;
+  readonly journalReaders: JournalReaders;
+}
+
+/** @param hasClients whether clients of a tenant are connected to this gateway */
+export function jobsModule({ storage, gate, gateways, metrics, warn, now }: ModuleContext, hasClients: (tenantId: string) => boolean) {
+  const isActive = (tenantId: string) => gate.isActive(tenantId);
+  const onAttempt = (type: string, delayMs: number | null) => {
+    const begin = performance.now();
+    metrics.runningJobs.inc();
+    if (delayMs !== null) metrics.jobDelay.observe({ type }, Math.max(0, delayMs) / 1000);
+    return (outcome: string) => {
+      metrics.runningJobs.dec();
+      metrics.jobs.inc({ type, outcome });
+      metrics.jobDuration.observe({ type }, (performance.now() - begin) / 1000);
+    };
+  };
+  const runner = new JobRunner({ storage, gateways, warn, now, isActive, onAttempt });
+  return {
+    runner,
+    journalReaders: new JournalReaders({ storage, gateways, warn, isActive, hasClients }),
+    operations: { jobs: new JobsOperations({ storage, runner, now }) },
+    sweep: (tenantIds) => removeEndedJobs({ storage, warn, now }, tenantIds),
+  } satisfies Module & Jobs;
+}

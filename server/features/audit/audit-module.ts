@@ -1,0 +1,22 @@
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { Settings } from "../settings/settings-module.ts";
+import { Denials } from "./denials.ts";
+import { AuditOperations, JournalOperations } from "./journal-operations.ts";
+import { JournalReader } from "./journal-reader.ts";
+import { JournalStreams } from "./journal-streams.ts";
+import { Retention } from "./retention.ts";
+
+export function auditModule({ storage, modules, warn, now }: ModuleContext, { streams }: Sessions, { configStore }: Settings) {
+  const journal = new JournalReader(storage, () => modules.flatMap(({ auditNames = [] }) => auditNames));
+  const journalStreams = new JournalStreams(journal, storage, streams);
+  const readerNames = () => modules.flatMap(({ readers = [] }) => readers.map(({ name }) => name));
+  const retention = new Retention({ storage, store: configStore, readers: readerNames, now, warn });
+  const denials = new Denials({ storage, warn });
+  return {
+    denials,
+    operations: { journal: new JournalOperations(journal, journalStreams), audit: new AuditOperations(journal, journalStreams) },
+    sweep: (tenantIds) => retention.sweepAll(tenantIds),
+    close: () => denials.close(),
+  } satisfies Module & { denials: Denials };
+}

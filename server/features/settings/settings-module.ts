@@ -1,0 +1,56 @@
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { Project } from "../../../generated/gateway/types.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { ChangeRecorder } from "./change-recorder.ts";
+import { ConfigStore } from "./config-store.ts";
+import { ConfigurationService } from "./configuration-service.ts";
+import { MeOperations } from "./devices/me-operations.ts";
+import { hasProject } from "./project-checks.ts";
+import { projectDefaults } from "./projects/project-defaults.ts";
+import { ProjectsOperations } from "./projects/projects-operations.ts";
+import type { ConnectStore } from "./store-connection.ts";
+import { fileQuotas } from "./values/file-quotas.ts";
+import { TenantSettingsOperations } from "./values/settings-operations.ts";
+
+/** Services of the configuration store that other modules use. */
+export interface Settings {
+  readonly configStore: ConfigStore;
+  readonly configuration: ConfigurationService;
+  /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
+  readonly defaultsOf: (tenantId: string, projectId: string) => Promise<Pick<Project, "agentType" | "repository">>;
+  readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
+  readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
+}
+
+/** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
+export function settingsModule(
+  { storage, config, gateways, log, warn, now }: ModuleContext,
+  { records, catalogue, uploads }: SessionParts,
+  recorder: ChangeRecorder,
+  clusterStore: (() => Promise<ConnectStore>) | null,
+) {
+  const store = new ConfigStore({ config, gateways, clusterStore, now, log, recorder });
+  uploads.quota.limitOf = fileQuotas(store, config.maxFileQuota);
+  return {
+    configStore: store,
+    configuration: new ConfigurationService({ store, sessions: records, warn }),
+    defaultsOf: (tenantId, projectId) => projectDefaults(store, tenantId, projectId),
+    defaultAgent: async (tenantId, projectId) => (await projectDefaults(store, tenantId, projectId)).agentType,
+    hasProject: async (tenantId, projectId) => hasProject(await store.tenant(tenantId), tenantId, projectId),
+    operations: {
+      me: new MeOperations({ store, now }),
+      tenantSettings: new TenantSettingsOperations(store),
+      projects: new ProjectsOperations({ store, catalogue, now }),
+    },
+    purge: {
+      name: "configuration",
+      async run(tenantId) {
+        const folder = storage.layout.tenant(tenantId);
+        await mkdir(folder, { recursive: true });
+        await store.purge(tenantId, join(folder, "configuration.part"));
+      },
+    },
+  } satisfies Module & Settings;
+}

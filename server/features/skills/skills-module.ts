@@ -1,0 +1,20 @@
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { Settings } from "../settings/settings-module.ts";
+import { SkillsOperations } from "./skills-operations.ts";
+import { skillsProvision } from "./skills-provision.ts";
+import { SkillsService } from "./skills-service.ts";
+
+export function skillsModule(
+  { storage: { layout }, gateways, warn, now }: ModuleContext,
+  { records, catalogue, provisions }: SessionParts,
+  { configStore, hasProject }: Settings,
+) {
+  const skills = new SkillsService({ store: configStore, changes: gateways.queue("skills"), layout, warn, now });
+  provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), warn }));
+  return {
+    skills,
+    operations: { skills: new SkillsOperations({ skills, sessions: records, hasProject }) },
+    sweep: (tenantIds) => skills.sweepAll(tenantIds),
+  } satisfies Module & { skills: SkillsService };
+}

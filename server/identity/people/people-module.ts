@@ -1,0 +1,153 @@
+import type { Permission } from "../../../generated/gateway/types.ts";
+import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
+import { EmailDomains } from "../../core/platform/email-domains.ts";
+import { MembershipIndex } from "../../core/platform/membership-index.ts";
+import { OperatorAuthority } from "../../core/platform/operator-authority.ts";
+import type { Member } from "../../core/request/membership.ts";
+import type { RoleGrant } from "../../core/request/role-grant.ts";
+import type { Queue } from "../../core/util/serial-queue.ts";
+import type { Signer } from "../../files/uploads/file-links.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { OpenAccess } from "./access/open-access.ts";
+import { ApiKeyDirectory } from "./api-keys/api-key-directory.ts";
+import { ApiKeyStore } from "./api-keys/api-key-store.ts";
+import { ApiKeysOperations } from "./api-keys/api-keys-operations.ts";
+import { KeyFiles } from "./api-keys/key-files.ts";
+import { Authenticator, DEVELOPER, type TokenVerifier } from "./auth/authenticator.ts";
+import { AutoJoin } from "./invitations/auto-join.ts";
+import { invitationMailer } from "./invitations/invitation-email.ts";
+import { Invitations } from "./invitations/invitations.ts";
+import { InvitationsOperations } from "./invitations/invitations-operations.ts";
+import { MemberDirectory } from "./members/member-directory.ts";
+import { MembersService } from "./members/members-service.ts";
+import { RoleChanges } from "./members/role-changes.ts";
+import { ProviderStore } from "./providers/provider-store.ts";
+import { SignInProvidersOperations } from "./providers/sign-in-providers-operations.ts";
+import { SsoProviders } from "./providers/sso-providers.ts";
+import { RoleStore } from "./roles/role-store.ts";
+import { RolesOperations } from "./roles/roles-operations.ts";
+
+/** Services about callers, members and their rights that other modules use. */
+export interface People {
+  readonly authenticator: Authenticator;
+  readonly access: OpenAccess;
+  readonly operators: OperatorAuthority;
+  readonly members: MemberDirectory;
+  readonly memberships: MembershipIndex;
+  /** Changes of the members and roles of each tenant, which run one after the other. */
+  readonly memberChanges: Queue;
+  readonly roles: RoleStore;
+  readonly roleChanges: RoleChanges;
+  readonly invitations: Invitations;
+  readonly autoJoin: AutoJoin;
+  readonly apiKeys: ApiKeyDirectory;
+  readonly keyFiles: KeyFiles;
+  readonly companies: SsoProviders;
+  /** Returns the current access of a member; null if the user is none. */
+  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  /** Returns the current permissions of the member or API key that has signed a link. */
+  readonly permissionsOf: (signer: Signer) => Promise<readonly Permission[]>;
+  /** Applies a change of the sign-in providers of a tenant. */
+  readonly onProviders: (tenantId: string) => void;
+}
+
+export const PROVIDER_SECRETS: EncryptedColumn = {
+  table: "sign_in_providers",
+  column: "client_secret",
+  path: "sign-in-providers",
+  names: "name",
+};
+
+/** @param identity the built-in identity provider; null if people sign in elsewhere */
+export function peopleModule(
+  { storage, platform, gate, gateways, config, secrets, modules, warn, now }: ModuleContext,
+  { directory: sessions, broadcaster }: SessionParts,
+  verifier: TokenVerifier,
+  identity: { companiesChanged(): void } | null,
+) {
+  const hasAccounts = config.builtinIdentity !== null;
+  const access = new OpenAccess(now, gate);
+  const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), warn });
+  const members = new MemberDirectory({ storage, sessions, index, autoJoinRole: config.autoJoinRole, hasAccounts, warn, now });
+  const operators = new OperatorAuthority({
+    platform,
+    userIds: config.operators ?? (config.devMode ? [DEVELOPER.userId] : []),
+    hasAccounts,
+    isRemoved: async (tenantId, userId) =>
+      (await sessions.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 1,
+    now,
+    warn,
+  });
+  const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
+  const apiKeys = new ApiKeyDirectory({ ...keys, members, sessions, gateways, now, warn });
+  const roles = new RoleStore(storage);
+  const changes = gateways.queue("members");
+  const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
+  const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
+  const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, changes, onJoined, now });
+  const invitations = new Invitations({ storage, sessions, roles, index, changes, now, onJoined });
+  const providers = { store: new ProviderStore(storage, secrets), domains: new EmailDomains(platform, now) };
+  const companies = new SsoProviders({ ...providers, sessions, autoJoin, warn });
+  const onProviders = (tenantId: string) => {
+    companies.changed(tenantId);
+    identity?.companiesChanged();
+  };
+  return {
+    authenticator: new Authenticator(verifier, members, access, apiKeys, { gate, operators }),
+    access,
+    operators,
+    members,
+    memberships: index,
+    memberChanges: changes,
+    roles,
+    roleChanges,
+    invitations,
+    autoJoin,
+    apiKeys,
+    keyFiles: keys.files,
+    companies,
+    onProviders,
+    memberOf: (tenantId, userId) => members.current(tenantId, userId),
+    async permissionsOf({ tenantId, userId, keyId }) {
+      // Opening a tenant creates it, and its folder may have been removed.
+      if (!storage.hasRegistry(tenantId)) return [];
+      const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
+      if (keyId === null) return own;
+      const key = await keys.store.read(tenantId, keyId);
+      if (key === null || (key.expiresAt !== null && key.expiresAt <= now())) return [];
+      return own.filter((permission) => key.permissions.includes(permission));
+    },
+    operations: {
+      apiKeys: new ApiKeysOperations({ ...keys, directory: apiKeys, access, changes, now }),
+      invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config) }),
+      roles: new RolesOperations({ store: roles, changes, roleChanges }),
+      signInProviders: new SignInProvidersOperations(
+        { ...providers, roles, networks: config.builtinIdentity?.providerNetworks ?? null, onChange: onProviders },
+        gateways.queue("sign-in-providers"),
+      ),
+    },
+    messages: {
+      members: new MembersService({
+        storage,
+        members,
+        index,
+        roleChanges,
+        changes,
+        roles,
+        async endingsOf(...member) {
+          const statements = [...(await keys.store.deletionsOf(...member))];
+          for (const module of modules) statements.push(...((await module.onMemberRemoval?.(...member)) ?? []));
+          return statements;
+        },
+        onRemoved: (tenantId, userId) => void apiKeys.forgetOwner(tenantId, userId),
+        now,
+      }),
+    },
+    encryptedColumns: [PROVIDER_SECRETS],
+    auditNames: [
+      { prefix: "members/", table: "members", id: "user_id", name: "email" },
+      { prefix: "api-keys/", table: "api_keys", id: "id", name: "name" },
+      { prefix: "invitations/", table: "invitations", id: "id", name: "email" },
+    ],
+  } satisfies Module & People;
+}

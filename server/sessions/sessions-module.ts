@@ -1,0 +1,100 @@
+import { AgentsOperations } from "../agents/agents-operations.ts";
+import type { Module, ModuleContext } from "../core/modules/module.ts";
+import type { Member } from "../core/request/membership.ts";
+import { FilesService } from "../files/workspace/files-service.ts";
+import { SessionFilesOperations } from "../files/workspace/session-files-operations.ts";
+import { ActivityOperations } from "./activity-operations.ts";
+import { ActivityService } from "./activity-service.ts";
+import { AgentChecks } from "./agent/agent-checks.ts";
+import { EventStreams } from "./event-streams.ts";
+import { HistoryService } from "./history/history-service.ts";
+import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
+import { SessionQueueOperations } from "./queue-operations.ts";
+import { RestoreService } from "./restoring/restore-service.ts";
+import { SessionForker } from "./session-forker.ts";
+import type { SessionParts } from "./session-parts.ts";
+import { SessionsOperations } from "./sessions-operations.ts";
+import { SessionsService, type SessionsServiceOptions } from "./sessions-service.ts";
+import { SessionSettingsOperations, SettingsService } from "./settings-service.ts";
+import { TurnsService } from "./turns-service.ts";
+
+/** Services of sessions that other modules use. */
+export interface Sessions extends SessionParts {
+  readonly sessions: SessionsService;
+  readonly turns: TurnsService;
+  readonly history: HistoryService;
+  readonly streams: EventStreams;
+  readonly background: BackgroundSessions;
+}
+
+/** Dependencies of sessions on higher layers. */
+export interface SessionsModuleOptions extends Pick<SessionsServiceOptions, "repositories" | "defaultsOf"> {
+  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  readonly credentials: {
+    find(tenantId: string, name: string): Promise<string | null>;
+    /** Resolves with null if the tenant has no such credential. */
+    read(tenantId: string, name: string): Promise<object | null>;
+  };
+  readonly configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
+}
+
+/** Serves sessions with their turns, history and files, and the list of agents. */
+export function sessionsModule(
+  { storage, log, warn, now }: ModuleContext,
+  parts: SessionParts,
+  { repositories, defaultsOf, memberOf, credentials, configuration }: SessionsModuleOptions,
+) {
+  const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
+  const { layout } = storage;
+  const sessions = new SessionsService({
+    storage,
+    sessions: directory,
+    list,
+    catalogue,
+    broadcaster,
+    activity,
+    titleFor: (tenantId, agentType, turn, signal) =>
+      catalogue.titleFor(agentType, turn, (name) => credentials.find(tenantId, name), signal),
+    repositories,
+    defaultsOf,
+    releaseCredits: (tenantId, sessionId) => credits.releaseSession(tenantId, sessionId),
+    onDeleted: (tenantId, sessionId) => {
+      void configuration.forgetSession(tenantId, sessionId);
+      podium?.records.releaseSession(sessionId).catch((error: unknown) => {
+        warn(tenantId, sessionId, "deleting the instance of a session on Podium failed", error);
+      });
+    },
+    now,
+    warn,
+  });
+  const turns = new TurnsService(sessions);
+  const history = new HistoryService(storage);
+  const streams = new EventStreams(broadcaster, storage.sessionEvents);
+  const files = new FilesService(storage);
+  const restoring = new RestoreService({ storage, files, warn });
+  const forker = new SessionForker({ storage, directory, sessions, history });
+  const checks = new AgentChecks({ catalogue, provisions, layout, now });
+  return {
+    ...parts,
+    sessions,
+    turns,
+    history,
+    streams,
+    background: backgroundSessions({ owners, turns, broadcaster, memberOf, log }),
+    operations: {
+      sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
+      activity: new ActivityOperations({ feed: activity, streams }),
+      sessionQueue: new SessionQueueOperations(turns),
+      sessionSettings: new SessionSettingsOperations(),
+      sessionFiles: new SessionFilesOperations(files),
+      agents: new AgentsOperations({
+        catalogue,
+        check: (agentType, caller) => checks.check(agentType, caller),
+        // Without the configuration store, nothing is known to be missing.
+        hasCredential: async (tenantId, name) => (await credentials.read(tenantId, name).catch(() => undefined)) !== null,
+      }),
+    },
+    messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
+    auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "name" }],
+  } satisfies Module & Sessions;
+}
