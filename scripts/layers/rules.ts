@@ -7,7 +7,7 @@ const PRODUCTS = "server|concordance|clients|conformance";
 const PACKAGES: Readonly<Record<string, readonly string[]>> = { "event-log": [], rooms: ["event-log"], "text-files": [] };
 
 /** Tests may import whatever they test with. */
-const TESTS = String.raw`\.(test|[a-z]+-test)\.ts$|/testing/|^server/test/`;
+const TESTS = String.raw`\.(test|[a-z0-9]+-test)\.ts$|/testing/|^server/test/`;
 
 const namesOf = (folders: readonly Folder[]) => folders.map(({ name }) => name);
 
