@@ -25,6 +25,7 @@ const CORE: Layers = [
     { name: "platform", holds: "everything above tenants: operators, email domains, the index of members" },
     { name: "jobs", holds: "work that runs later or again, and the readers of the journal" },
   ],
+  [{ name: "modules", holds: "the declarations by which a feature takes part in the gateway" }],
 ];
 
 const FILES: Layers = [
