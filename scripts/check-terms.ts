@@ -16,7 +16,7 @@ const SKIPPED = [
   // Frozen: requirements, and the data and migrations of releases.
   /(^|\/)(requirements(\.tsp)?|released|storage\/schema\.ts)(\/|$)/,
   // These quote the phrases.
-  /(^|\/)(writing-style\.md|check-terms\.test\.ts)$/,
+  /(^|\/)(CHANGELOG\.md|writing-style\.md|check-terms\.test\.ts)$/,
 ];
 
 /** A row of the table. */
