@@ -48,7 +48,7 @@ test("decoded sections can be encoded again", () => {
   );
 });
 
-test("a journal truncated at any byte yields its complete batches", () => {
+test("a write-ahead log truncated at any byte yields its complete batches", () => {
   fc.assert(
     fc.property(batches, fc.nat(), (drafts, cut) => {
       const encoded = drafts.map((batch) => encodeBatch(batch).bytes);

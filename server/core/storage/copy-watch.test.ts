@@ -113,7 +113,7 @@ test("damage that leaves no trace in the file system fails the check of the cont
   expect(() => calls.serialize({ database: REGISTRY })).toThrow("The local copy of the registry of the tenant acme is damaged: ");
 });
 
-test("a journal that is shorter than its commits is an error", async () => {
+test("a write-ahead log that is shorter than its commits is an error", async () => {
   const { pool, layout } = await startCopies();
   mkdirSync(layout.journal);
   writeFileSync(join(layout.journal, segmentName(0)), "");

@@ -41,7 +41,7 @@ test("a failed removal is reported once and retried until it succeeds", async ()
   expect(stage.faults).toHaveLength(1);
 });
 
-test("the next process resumes the deletion without the journal, and reports a failure again", async () => {
+test("the next process resumes the deletion without the write-ahead log, and reports a failure again", async () => {
   const stage = await WriterStage.set();
   const { layout } = stage;
   const [deleted, other] = [await stage.session(), await stage.session()];
@@ -70,7 +70,7 @@ test("a deletion that fails does not block others", async () => {
   expect(stage.registered()).toEqual([]);
 });
 
-test("a folder that cannot be moved to the trash is removed in place, and the journal keeps the deletion until then", async () => {
+test("a folder that cannot be moved to the trash is removed in place, and the write-ahead log keeps the deletion until then", async () => {
   const stage = await WriterStage.set();
   const { layout } = stage;
   const [deleted, other] = [await stage.session(), await stage.session()];

@@ -28,7 +28,7 @@ export interface DeletionRecord {
 interface Deletion {
   tenantId: string;
   record: DeletionRecord;
-  /** Called when the entry of the deletion in the journal is no longer needed. */
+  /** Called when the entry of the deletion in the write-ahead log is no longer needed. */
   onRecorded: (() => void)[];
   /** Error that prevented the removal from the registry; undefined if it succeeded. */
   registryError: StorageError | undefined;
@@ -73,7 +73,7 @@ export class Deletions {
    * Deletes a session. None of its files may be open.
    *
    * @param record absent if the deletion is resumed from the trash
-   * @param onRecorded called when the deletion is resumed after a restart even without its entry in the journal
+   * @param onRecorded called when the deletion is resumed after a restart even without its entry in the write-ahead log
    */
   add(tenantId: string, sessionId: string, record?: DeletionRecord, onRecorded: () => void = () => undefined): void {
     const deletion = this.#pending.get(sessionId) ?? {
@@ -130,7 +130,7 @@ export class Deletions {
       unregisterSession(pool, tenantId, sessionId, deletion.record.origin, deletion.record.sections);
       deletion.registryError = undefined;
     } catch (error) {
-      // The deletion stays in the journal, which knows who has made it and which events precede it.
+      // The deletion stays in the write-ahead log, which knows who has made it and which events precede it.
       deletion.registryError = toStorageError(error);
       return;
     }
@@ -140,7 +140,7 @@ export class Deletions {
       // The move replaces the empty folder.
       renameSync(layout.session(sessionId), entry);
     } catch {
-      // The deletion stays in the journal, and the folder, if there is one, is removed in place.
+      // The deletion stays in the write-ahead log, and the folder, if there is one, is removed in place.
     }
   }
 

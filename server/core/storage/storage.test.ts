@@ -57,7 +57,7 @@ test("the row in the registry is updated from the log", async () => {
   });
 });
 
-test("events that were only in the journal are available after a restart", async () => {
+test("events that were only in the write-ahead log are available after a restart", async () => {
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   const layout = new Layout(first.root);
@@ -75,7 +75,7 @@ test("events that were only in the journal are available after a restart", async
   expect((await readdir(layout.journal)).filter((name) => name < "00000078")).toEqual([]);
 });
 
-test("applying a journal twice has no further effect", async () => {
+test("applying a write-ahead log twice has no further effect", async () => {
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   const layout = new Layout(first.root);
@@ -90,7 +90,7 @@ test("applying a journal twice has no further effect", async () => {
   expect(await storedEvents(second.storage, id)).toHaveLength(10);
 });
 
-test("an incomplete batch at the end of a journal is skipped, and earlier ones are applied", async () => {
+test("an incomplete batch at the end of a write-ahead log is skipped, and earlier ones are applied", async () => {
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   await first.close();
@@ -113,7 +113,7 @@ test("an incomplete batch at the end of a journal is skipped, and earlier ones a
   await storage.close();
 });
 
-test("deleting a session removes its row, its folder and its events in the journal, also after a restart", async () => {
+test("deleting a session removes its row, its folder and its events in the write-ahead log, also after a restart", async () => {
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   const layout = new Layout(first.root);
@@ -173,7 +173,7 @@ test("a deleted session that cannot be removed from the registry does not affect
   await expect.poll(() => readdir(second.storage.layout.trash)).toEqual([]);
 });
 
-test("an unreadable journal is reported once, and its events are available once it is readable", async () => {
+test("an unreadable write-ahead log is reported once, and its events are available once it is readable", async () => {
   const { storage, log, faults } = await openTestStorage();
   const { id } = await registerSession(storage);
   const { journal } = storage.layout;
@@ -301,7 +301,7 @@ test("a failed condition rolls back the transaction", async () => {
   expect(await storage.query({ kind: "registry", tenantId: "acme" }, "SELECT name FROM sessions", [])).toEqual([{ name: "Test" }]);
 });
 
-test("corrupt parts of a journal are saved and reported, and earlier events are applied", async () => {
+test("corrupt parts of a write-ahead log are saved and reported, and earlier events are applied", async () => {
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   await first.close();

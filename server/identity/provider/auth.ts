@@ -129,7 +129,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
                 subject: "Reset your password",
                 text: (await mayResetByEmail(database.store, user.id))
                   ? `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nPasskeys and two-factor authentication stay as they are. If you did not ask for it, ignore this message.\n`
-                  : `Your account uses single sign-on, and cannot get a password by email. Sign in with single sign-on:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
+                  : `Your account uses single sign-on, and cannot get a password by email. Sign in here:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
               }),
           }),
     },
