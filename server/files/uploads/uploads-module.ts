@@ -4,9 +4,9 @@ import { SignedTokens } from "../../core/security/signed-tokens.ts";
 import { FileLinks, type Signer } from "./file-links.ts";
 import { FileSweep } from "./file-sweep.ts";
 import { FilesOperations } from "./files-operations.ts";
-import { UploadsOperations } from "./resumable-operations.ts";
 import { ResumableUploads } from "./resumable-uploads.ts";
 import type { Uploads } from "./uploads.ts";
+import { UploadsOperations } from "./uploads-operations.ts";
 
 /** @param permissionsOf returns the current permissions of the member or API key that has signed a link */
 export function uploadsModule(
