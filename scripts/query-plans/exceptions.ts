@@ -153,7 +153,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: [
       "server/features/search/index/document-writer.ts: VALUES ('flush')",
       "server/features/search/index/word-tables.ts: VALUES ('merge'",
-      "server/files/uploads/: (?) VALUES (?)",
     ],
   },
 ];

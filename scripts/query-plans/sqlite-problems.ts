@@ -13,7 +13,7 @@ export function sqliteProblems(statement: SourceStatement, schemas: readonly Dat
   const planned = statement.texts.flatMap((text) => {
     for (const database of schemas) {
       try {
-        return { text, scans: scansOf(database, text) };
+        return { text, scans: scansOf(database, withColumns(database, text)) };
       } catch (error) {
         errors.push((error as Error).message);
       }
@@ -27,4 +27,12 @@ export function sqliteProblems(statement: SourceStatement, schemas: readonly Dat
       .filter(({ table, index, keys }) => !SMALL.has(table) && !SMALL.has(index) && !keys.some((key) => SINGLE_KEYS.has(key)))
       .map(({ table, index }) => ({ statement, text, fault: index === table ? `scans ${table}` : `scans ${table} by ${index}` })),
   );
+}
+
+/** Puts a column of the table in the place of columns that are known only at run time, such as those of `toSql`. */
+export function withColumns(database: Database.Database, sql: string): string {
+  const [, start, table = ""] = /^(?:UPDATE|INSERT(?: OR \w+)? INTO) ((\w+) (?:SET |\())\?/.exec(sql) ?? [];
+  if (start === undefined) return sql;
+  const column = database.prepare("SELECT name FROM pragma_table_info(?) ORDER BY cid DESC").pluck().get(table);
+  return sql.replace(`${start}?`, start.endsWith("(") ? `${start}${column}` : `${start}${column} = ?`);
 }

@@ -26,7 +26,14 @@ export function readSources(): Map<string, string> {
   const paths = globSync("{server,packages/event-log,packages/rooms/src}/**/*.ts", { cwd: ROOT }).filter(
     (path) => !/test\.ts$|\btesting\b|^server\/test\//.test(path),
   );
-  return new Map(paths.sort().map((path) => [path.replaceAll("\\", "/"), readFileSync(join(ROOT, path), "utf8")]));
+  // Its functions build lists of any columns. Following them would take minutes, and `withColumns` needs no result.
+  const isFollowed = (path: string) => !/\bstorage.columns\.ts$/.test(path);
+  return new Map(
+    paths
+      .filter(isFollowed)
+      .sort()
+      .map((path) => [path.replaceAll("\\", "/"), readFileSync(join(ROOT, path), "utf8")]),
+  );
 }
 
 /** Finds the SQL statements in source files. @param code source by path */

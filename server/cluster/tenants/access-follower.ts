@@ -3,8 +3,11 @@ import type { RoleGrant } from "../../core/request/role-grant.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
+import { READ_KEY } from "../../identity/people/api-keys/api-key-store.ts";
 import { grantOf, type MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import { type MemberRow, READ_MEMBER } from "../../identity/people/members/member-store.ts";
 import type { RoleChanges } from "../../identity/people/members/role-changes.ts";
+import { READ_ROLE } from "../../identity/people/roles/role-store.ts";
 import { type CopySource, readCopy } from "./read-copy.ts";
 
 export interface AccessFollowerOptions {
@@ -71,24 +74,23 @@ export class AccessFollower {
 
   #followEmail(tenantId: string, userId: string): void {
     const member = this.#options.members.known(tenantId, userId);
-    if (member !== undefined)
-      member.email = this.#read<string>(tenantId, "SELECT email AS value FROM members WHERE user_id = ?", userId) ?? "";
+    if (member !== undefined) member.email = this.#read<MemberRow>(tenantId, READ_MEMBER, userId)?.email ?? "";
   }
 
   #followKey(tenantId: string, id: string): void {
     const { access, apiKeys } = this.#options;
     apiKeys.forget(id);
-    const current = this.#read<number>(tenantId, "SELECT version AS value FROM api_keys WHERE id = ?", id);
+    const current = this.#read<{ version: number }>(tenantId, READ_KEY, id)?.version;
     // Without a key, the entry of its deletion follows.
-    if (current !== null) access.end(({ key }) => key?.id === id && key.version < current, ACCESS_ENDS.changed);
+    if (current !== undefined) access.end(({ key }) => key?.id === id && key.version < current, ACCESS_ENDS.changed);
   }
 
   /** Returns a role with its permissions. One that was deleted meanwhile has none. */
   #grant(tenantId: string, role: string): RoleGrant {
-    return grantOf({ role, role_permissions: this.#read<string>(tenantId, "SELECT permissions AS value FROM roles WHERE name = ?", role) });
+    return grantOf({ role, role_permissions: this.#read<{ permissions: string }>(tenantId, READ_ROLE, role)?.permissions ?? null });
   }
 
-  #read<Value>(tenantId: string, sql: string, id: string): Value | null {
-    return readCopy<{ value: Value | null }>(this.#options.storage, tenantId, sql, id)[0]?.value ?? null;
+  #read<Row>(tenantId: string, sql: string, id: string): Row | undefined {
+    return readCopy<Row>(this.#options.storage, tenantId, sql, id)[0];
   }
 }

@@ -5,6 +5,7 @@ import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "..
 import type { FlagsOperations } from "../../features/tenants/flags-operations.ts";
 import type { Purges } from "../../features/tenants/purges.ts";
 import type { TenantLifecycle } from "../../features/tenants/tenant-lifecycle.ts";
+import { READ_STATES } from "../../features/tenants/tenant-store.ts";
 import type { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { type CopySource, readCopy } from "./read-copy.ts";
 
@@ -39,8 +40,7 @@ export class PlatformFollower {
     this.#options = options;
     this.#flags = this.#readFlags();
     // They may have changed since the gate was filled.
-    for (const { id, state } of readCopy<{ id: string; state: TenantState }>(storage, null, "SELECT id, state FROM tenants"))
-      gate.set(id, state);
+    for (const { id, state } of readCopy<{ id: string; state: TenantState }>(storage, null, READ_STATES)) gate.set(id, state);
   }
 
   /** Applies an entry. The gate follows at once, the parts of the gateway in the background. */

@@ -1,5 +1,5 @@
-import type { AutomationState } from "../../../generated/gateway/types.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
+import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.ts";
 import { type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -15,35 +15,31 @@ export interface FireInput {
   readonly slot: Slot;
 }
 
-interface Row {
-  number: number;
-  id: string;
-  name: string;
-  definition: string;
-  state: AutomationState;
-  problem: string | null;
-  anchor: number;
-  next_at: number | null;
-  secrets: string | null;
-  session_id: string | null;
-  created_by: string;
-  created_at: number;
-  updated_at: number;
-  version: number;
-}
-
-const INSERT = `
-  INSERT INTO automations (id, name, definition, state, problem, anchor, has_events, secrets, session_id, created_by, created_at, updated_at)
-  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
-const UPDATE = `
-  UPDATE automations SET name = ?, definition = ?, state = ?, problem = ?, anchor = ?, has_events = ?, secrets = ?, session_id = ?,
-    updated_at = ?, version = version + 1
-  WHERE id = ? AND version = ?`;
-
 /** Fields that a change of an automation replaces. */
 export type AutomationChange = Partial<
   Pick<StoredAutomation, "name" | "definition" | "state" | "problem" | "anchor" | "secrets" | "sessionId">
 >;
+
+const CHANGEABLE: Columns<Required<AutomationChange>> = {
+  name: "name",
+  definition: json("definition"),
+  state: "state",
+  problem: "problem",
+  anchor: "anchor",
+  secrets: "secrets",
+  sessionId: "session_id",
+};
+
+const COLUMNS: Columns<StoredAutomation> = {
+  ...CHANGEABLE,
+  number: "number",
+  id: "id",
+  nextAt: "next_at",
+  createdBy: "created_by",
+  createdAt: "created_at",
+  updatedAt: "updated_at",
+  version: "version",
+};
 
 /** Reads the automations of a tenant. */
 export class AutomationStore {
@@ -74,23 +70,25 @@ export class AutomationStore {
 
   /** Lists the active automations whose next planned time no job waits for, because somebody has cancelled it. */
   stalled(tenantId: string): Promise<StoredAutomation[]> {
+    // @reads jobs: one query finds them among all automations.
     const sql = `SELECT * FROM automations WHERE state = 'active' AND next_at IS NOT NULL AND NOT EXISTS (
       SELECT 1 FROM jobs WHERE type = '${FIRE_JOB}' AND dedupe_key = automations.id || '/' || next_at AND ended_at IS NULL)`;
     return this.#query(tenantId, sql, []);
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredAutomation[]> {
-    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(toAutomation);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
 }
 
 /** Returns the statements that add an automation. The first one fails if the tenant has `most` automations. */
 export function insertAutomation(automation: StoredAutomation, most: number, by: Origin): Statement[] {
-  const { id, name, definition, state, problem, anchor, secrets, sessionId, createdBy, createdAt, updatedAt } = automation;
-  const values = [name, JSON.stringify(definition), state, problem, anchor, hasEvents(definition), secrets, sessionId];
-  const params = [id, ...values, createdBy, createdAt, updatedAt, most];
+  const { id, definition, state, anchor, createdBy, createdAt, updatedAt } = automation;
+  const { names, placeholders, values } = toSql(CHANGEABLE, automation);
+  const sql = `INSERT INTO automations (${names}, id, has_events, created_by, created_at, updated_at)
+    SELECT ${placeholders}, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
   return [
-    { sql: INSERT, params, expectChanges: 1 },
+    { sql, params: [...values, id, hasEvents(definition), createdBy, createdAt, updatedAt, most], expectChanges: 1 },
     journalEntry(by, { ...entryOf(id, "automation.created"), before: null, after: auditedState(automation) }),
     ...plan(automation, state === "active" ? nextSlot(timetableOf(automation), anchor) : null),
   ];
@@ -108,11 +106,12 @@ export function updateAutomation(
   by: Origin,
 ): Statement[] {
   const changed = { ...automation, ...change };
-  const { id, name, definition, state, problem, anchor, secrets, sessionId } = changed;
-  const values = [name, JSON.stringify(definition), state, problem, anchor, hasEvents(definition), secrets, sessionId, now];
+  const { id, definition, state } = changed;
+  const { assignments, values } = toSql(CHANGEABLE, changed);
+  const sql = `UPDATE automations SET ${assignments}, has_events = ?, updated_at = ?, version = version + 1 WHERE id = ? AND version = ?`;
   const isSame = change.definition === undefined && change.anchor === undefined && change.state === undefined;
   return [
-    { sql: UPDATE, params: [...values, id, automation.version], expectChanges: 1 },
+    { sql, params: [...values, hasEvents(definition), now, id, automation.version], expectChanges: 1 },
     journalEntry(by, { ...entryOf(id, type), before: auditedState(automation), after: auditedState(changed) }),
     ...(isSame ? [] : [...unplan(automation), ...plan(changed, state === "active" ? nextSlot(timetableOf(changed), now) : null)]),
   ];
@@ -151,6 +150,17 @@ export function plan({ id, createdBy }: StoredAutomation, slot: Slot | null): St
   ];
 }
 
+/** Returns a statement that fails its transaction if the automation or its next planned time has changed since it was read. */
+export function expectUnchanged({ id, version, nextAt }: StoredAutomation): Statement {
+  const sql = "UPDATE automations SET next_at = next_at WHERE id = ? AND version = ? AND next_at = ?";
+  return { sql, params: [id, version, nextAt], expectChanges: 1 };
+}
+
+/** Returns the statement that stores the session in which all runs of an automation work. */
+export function setOwnSession(id: string, sessionId: string): Statement {
+  return { sql: "UPDATE automations SET session_id = ? WHERE id = ?", params: [sessionId, id] };
+}
+
 /** Returns everything that decides on the planned times of an automation. */
 export function timetableOf({ definition: { triggers }, anchor }: StoredAutomation) {
   return { triggers, anchor };
@@ -178,17 +188,4 @@ function auditedState({ definition: { prompt: _prompt, steps, ...definition }, s
     Object.fromEntries(Object.entries(step).filter(([name]) => name !== "prompt" && name !== "question")),
   );
   return { ...definition, ...(audited === undefined ? {} : { steps: audited }), state };
-}
-
-function toAutomation(row: Row): StoredAutomation {
-  const { number, id, name, state, problem, anchor, secrets, version } = row;
-  return {
-    ...{ number, id, name, state, problem, anchor, secrets, version },
-    definition: JSON.parse(row.definition) as Definition,
-    nextAt: row.next_at,
-    sessionId: row.session_id,
-    createdBy: row.created_by,
-    createdAt: row.created_at,
-    updatedAt: row.updated_at,
-  };
 }

@@ -11,7 +11,7 @@ import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { StoredAutomation } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { toRun } from "./present-automation.ts";
-import { addRun, type RunStore } from "./run-store.ts";
+import { addRun, depthOfRuns, type RunStore } from "./run-store.ts";
 
 export interface EntryReaderOptions {
   readonly storage: Pick<Storage, "query">;
@@ -28,8 +28,6 @@ export interface EntryReaderOptions {
 
 /** Maximum number of runs that cause each other. */
 const MAX_CHAIN_LENGTH = 3;
-const FIND_CAUSE = `
-  SELECT max(depth) AS depth FROM automation_runs WHERE id IN (?, ?) OR (session_id = ? AND turn_id = ?)`;
 
 /** Returns the reader of the journal that starts automations at events, and notifies clients of their runs. */
 export function entryReader(options: EntryReaderOptions): ReaderDefinition {
@@ -67,10 +65,8 @@ async function runFor(
   const [kind, subjectId = ""] = entry.subject.split("/");
   if (!isAuditor && kind !== "sessions") return [];
   const { runId = "", turnId = "" } = JSON.parse(entry.data) as { runId?: string; turnId?: string };
-  const registry = { kind: "registry", tenantId: owner.tenantId } as const;
-  const params = [runId, entry.correlation_id ?? "", subjectId, turnId];
-  const [cause] = await storage.query<{ depth: number | null }>(registry, FIND_CAUSE, params);
-  const depth = cause?.depth == null ? 0 : cause.depth + 1;
+  const cause = await depthOfRuns(storage, owner.tenantId, [runId, entry.correlation_id ?? ""], { sessionId: subjectId, turnId });
+  const depth = cause === null ? 0 : cause + 1;
   if (depth >= MAX_CHAIN_LENGTH) return [];
   const event = presentEntry(owner.tenantId, entry, isAuditor);
   return addRun(automation, { cause: "event", plannedAt: entry.time, input: { event }, delivery: entry.id, depth }, now());

@@ -1,6 +1,5 @@
 import type { JobDefinition } from "../../core/jobs/job.ts";
-import type { Statement } from "../../core/storage/requests.ts";
-import { type AutomationStore, FIRE_JOB, type FireInput, plan, timetableOf } from "./automation-store.ts";
+import { type AutomationStore, expectUnchanged, FIRE_JOB, type FireInput, plan, timetableOf } from "./automation-store.ts";
 import { dueAt } from "./catch-up.ts";
 import { addRun } from "./run-store.ts";
 
@@ -16,13 +15,8 @@ export function fireJob(automations: Pick<AutomationStore, "read">, now: () => n
       if (automation === null || automation.nextAt !== slot.time || automation.state !== "active") return [];
       const time = now();
       const { run, missed, next } = dueAt(slot, timetableOf(automation), automation.definition.catchUp, time);
-      const isCurrent: Statement = {
-        sql: "UPDATE automations SET next_at = next_at WHERE id = ? AND version = ? AND next_at = ?",
-        params: [automationId, automation.version, slot.time],
-        expectChanges: 1,
-      };
       return [
-        isCurrent,
+        expectUnchanged(automation),
         ...run.flatMap((due) => addRun(automation, { cause: due.cause, plannedAt: due.time, waits: run.length > 1 }, time)),
         ...(missed === null ? [] : addRun(automation, { cause: missed.cause, plannedAt: missed.time, isMissed: true }, time)),
         ...plan(automation, next),

@@ -6,9 +6,9 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { reportedPrompt } from "./answer.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
-import { type AutomationStore, pauseAutomation } from "./automation-store.ts";
+import { type AutomationStore, pauseAutomation, setOwnSession } from "./automation-store.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
-import { endRun, RUN_JOB, type RunEnd, type RunInput, type RunStore, startRun } from "./run-store.ts";
+import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, type RunStore, setRunSession, startRun } from "./run-store.ts";
 import { dataOf } from "./steps/step-prompt.ts";
 import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
 import { renderTemplate } from "./template.ts";
@@ -85,11 +85,8 @@ async function work(
       clientTurnId: run.id,
       sessionId: run.sessionId ?? (isOwn ? automation.sessionId : null),
       newSession: { name: automation.name, agentType, projectId, metadata: { automation: { automationId: automation.id, runId: run.id } } },
-      onCreated: ({ id }) => [
-        { sql: "UPDATE automation_runs SET session_id = ? WHERE id = ?", params: [id, run.id] },
-        ...(isOwn ? [{ sql: "UPDATE automations SET session_id = ? WHERE id = ?", params: [id, automation.id] }] : []),
-      ],
-      assignment: { sql: "UPDATE automation_runs SET session_id = ?, turn_id = ? WHERE id = ?", params: [run.id] },
+      onCreated: ({ id }) => [setRunSession(run.id, id), ...(isOwn ? [setOwnSession(automation.id, id)] : [])],
+      assignment: assignRunTurn(run.id),
       correlationId: run.id,
       maxCost: maxCost ?? null,
       signal: AbortSignal.any([signal, timeout.signal]),

@@ -2,6 +2,7 @@ import { v7 as uuidv7 } from "uuid";
 import type { ErrorCode, RunCause, RunStatus } from "../../../generated/gateway/types.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
+import { type Columns, flag, fromRows, group, json } from "../../core/storage/columns.ts";
 import { BY_GATEWAY, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -54,26 +55,25 @@ export type RunEnd = {
 /** Length up to which the answer of an agent is kept with the run. Its session has all of it. */
 const KEPT_ANSWER = 500;
 
-interface Row {
-  number: number;
-  id: string;
-  automation_id: string;
-  status: RunStatus;
-  cause: RunCause;
-  planned_at: number;
-  definition: string;
-  input: string;
-  depth: number;
-  session_id: string | null;
-  turn_id: string | null;
-  started_at: number | null;
-  ended_at: number | null;
-  cost: string | null;
-  error_code: ErrorCode | null;
-  error_message: string | null;
-  answer: string | null;
-  nothing_to_report: number;
-}
+const COLUMNS: Columns<StoredRun> = {
+  number: "number",
+  id: "id",
+  automationId: "automation_id",
+  status: "status",
+  cause: "cause",
+  plannedAt: "planned_at",
+  definition: json("definition"),
+  input: json("input"),
+  depth: "depth",
+  sessionId: "session_id",
+  turnId: "turn_id",
+  startedAt: "started_at",
+  endedAt: "ended_at",
+  cost: "cost",
+  error: group({ code: "error_code", message: "error_message" }),
+  answer: "answer",
+  nothingToReport: flag("nothing_to_report"),
+};
 
 /** A definition without its prompts and questions, which are long, and which nobody needs after the end of a run. */
 const SHORT_DEFINITION = `json_replace(json_remove(definition, '$.prompt'), '$.steps', json((
@@ -146,6 +146,16 @@ export function startRun({ id, automationId }: StoredRun, now: number): Statemen
   ];
 }
 
+/** Returns the statement that records the session of a run without steps. */
+export function setRunSession(id: string, sessionId: string): Statement {
+  return { sql: "UPDATE automation_runs SET session_id = ? WHERE id = ?", params: [sessionId, id] };
+}
+
+/** Returns the `assignment` of the turn of a run without steps. */
+export function assignRunTurn(id: string): Statement {
+  return { sql: "UPDATE automation_runs SET session_id = ?, turn_id = ? WHERE id = ?", params: [id] };
+}
+
 /** Returns the statements that let a run wait for the decision of a person. */
 export function suspendRun({ id, automationId }: StoredRun): Statement[] {
   return [
@@ -198,6 +208,35 @@ const ENDED_TURNS = `
   SELECT automation_steps.turn_id FROM automation_steps JOIN automation_runs ON automation_runs.id = run_id
   WHERE automation_runs.status IN ('cancelled', 'failed') AND automation_steps.turn_id IN (SELECT value FROM json_each(?))`;
 
+const OPEN_TURNS = `
+  SELECT turns.session_id AS "sessionId", turns.turn_id AS "turnId", created_by AS "userId"
+  FROM (
+    SELECT id, session_id, turn_id FROM automation_runs WHERE id = ?
+    UNION ALL SELECT run_id, session_id, turn_id FROM automation_steps WHERE run_id = ? AND status = 'cancelled') AS turns
+  JOIN automation_runs USING (id) JOIN automations ON automations.id = automation_id
+  WHERE turns.turn_id IS NOT NULL`;
+
+/** Lists the turns that a cancelled run and its steps have started. */
+export function turnsOfCancelledRun(
+  storage: Pick<Storage, "query">,
+  tenantId: string,
+  id: string,
+): Promise<Record<"sessionId" | "turnId" | "userId", string>[]> {
+  return storage.query({ kind: "registry", tenantId }, OPEN_TURNS, [id, id]);
+}
+
+/** Returns the greatest `depth` of the runs that have one of two IDs or a turn; null if there is no such run. */
+export async function depthOfRuns(
+  storage: Pick<Storage, "query">,
+  tenantId: string,
+  ids: readonly [string, string],
+  { sessionId, turnId }: Record<"sessionId" | "turnId", string>,
+): Promise<number | null> {
+  const sql = "SELECT max(depth) AS depth FROM automation_runs WHERE id IN (?, ?) OR (session_id = ? AND turn_id = ?)";
+  const [row] = await storage.query<{ depth: number | null }>({ kind: "registry", tenantId }, sql, [...ids, sessionId, turnId]);
+  return row?.depth ?? null;
+}
+
 /** Reads and changes the runs of automations. */
 export class RunStore {
   readonly #storage: Pick<Storage, "query" | "transact">;
@@ -248,23 +287,6 @@ export class RunStore {
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredRun[]> {
-    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(toRun);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
-}
-
-function toRun(row: Row): StoredRun {
-  const { number, id, status, cause, depth, cost, answer, error_code: code, error_message: message } = row;
-  return {
-    ...{ number, id, status, cause, depth, cost, answer },
-    automationId: row.automation_id,
-    plannedAt: row.planned_at,
-    definition: JSON.parse(row.definition) as Definition,
-    input: JSON.parse(row.input) as Record<string, unknown>,
-    sessionId: row.session_id,
-    turnId: row.turn_id,
-    startedAt: row.started_at,
-    endedAt: row.ended_at,
-    error: code === null ? null : { code, message: message ?? "" },
-    nothingToReport: row.nothing_to_report === 1,
-  };
 }

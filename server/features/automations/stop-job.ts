@@ -3,16 +3,9 @@ import type { JobDefinition, JobType } from "../../core/jobs/job.ts";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { type BackgroundSessions, nullIfDeleted } from "../../sessions/owners/background-sessions.ts";
+import { turnsOfCancelledRun } from "./run-store.ts";
 
 const STOP_JOB: JobType<{ readonly runId: string }> = "automation.stop";
-
-const OPEN_TURNS = `
-  SELECT turns.session_id AS "sessionId", turns.turn_id AS "turnId", created_by AS "userId"
-  FROM (
-    SELECT id, session_id, turn_id FROM automation_runs WHERE id = ?
-    UNION ALL SELECT run_id, session_id, turn_id FROM automation_steps WHERE run_id = ? AND status = 'cancelled') AS turns
-  JOIN automation_runs USING (id) JOIN automations ON automations.id = automation_id
-  WHERE turns.turn_id IS NOT NULL`;
 
 /**
  * Returns the jobs that stop the turns of cancelled runs. The job of a run does that too, but in a cluster its gateway may be gone while the
@@ -25,8 +18,7 @@ export function stopJob(storage: Pick<Storage, "query">, sessions: Pick<Backgrou
     waitsFor: "agents",
     removeWhenDone: true,
     async run({ runId }, { tenantId, signal }) {
-      type Turn = { sessionId: string; turnId: string; userId: string };
-      for (const turn of await storage.query<Turn>({ kind: "registry", tenantId }, OPEN_TURNS, [runId, runId])) {
+      for (const turn of await turnsOfCancelledRun(storage, tenantId, runId)) {
         await sessions.stopTurn({ tenantId, ...turn }, signal).catch(nullIfDeleted);
       }
     },

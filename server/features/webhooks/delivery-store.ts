@@ -1,4 +1,5 @@
 import type { WebhookAttempt, WebhookDeliveryState } from "../../../generated/gateway/types.ts";
+import { type Columns, fromRows, group, json } from "../../core/storage/columns.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { EndpointAnswer } from "./endpoint-client.ts";
@@ -12,22 +13,6 @@ const KEPT_ATTEMPTS = 20;
 
 /** Condition without which SQLite does not use the index by state. */
 const BY_STATE = "AND state <> 'succeeded'";
-
-/** Row of a delivery in the registry of its tenant. */
-interface Row {
-  number: number;
-  id: string;
-  webhook_id: string;
-  sequence: number;
-  entry_id: string;
-  type: string;
-  subject: string;
-  state: WebhookDeliveryState;
-  failures: number;
-  attempts: string;
-  next_attempt_at: number | null;
-  created_at: number;
-}
 
 /** The entry of a delivery. */
 export interface DeliveredEntry {
@@ -51,6 +36,18 @@ export interface StoredDelivery {
   readonly nextAttemptAt: number | null;
   readonly createdAt: number;
 }
+
+const COLUMNS: Columns<StoredDelivery> = {
+  number: "number",
+  id: "id",
+  webhookId: "webhook_id",
+  entry: group({ sequence: "sequence", id: "entry_id", type: "type", subject: "subject" }),
+  state: "state",
+  failures: "failures",
+  attempts: json("attempts"),
+  nextAttemptAt: "next_attempt_at",
+  createdAt: "created_at",
+};
 
 /** Reads the deliveries of a tenant. */
 export class DeliveryStore {
@@ -85,7 +82,7 @@ export class DeliveryStore {
   }
 
   async #query(tenantId: string, sql: string, params: SqlValue[]): Promise<StoredDelivery[]> {
-    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(fromRow);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
 }
 
@@ -156,19 +153,5 @@ function toAttempt({ at, durationMs, status, error, response }: EndpointAnswer):
     ...(status === null ? {} : { status }),
     ...(error === null ? {} : { error }),
     ...(response === "" ? {} : { response }),
-  };
-}
-
-function fromRow(row: Row): StoredDelivery {
-  return {
-    number: row.number,
-    id: row.id,
-    webhookId: row.webhook_id,
-    entry: { sequence: row.sequence, id: row.entry_id, type: row.type, subject: row.subject },
-    state: row.state,
-    failures: row.failures,
-    attempts: JSON.parse(row.attempts) as WebhookAttempt[],
-    nextAttemptAt: row.next_attempt_at,
-    createdAt: row.created_at,
   };
 }

@@ -1,28 +1,9 @@
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
+import { type Columns, flag, fromRows, json, toSql } from "../../core/storage/columns.ts";
 import { BY_GATEWAY, type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { DisabledReason, EndpointHealth } from "./endpoint-health.ts";
-
-/** Row of a webhook in the registry of its tenant. */
-interface Row {
-  number: number;
-  id: string;
-  url: string;
-  types: string;
-  description: string | null;
-  secrets: string;
-  previous_expires_at: number | null;
-  is_enabled: number;
-  disabled_reason: DisabledReason | null;
-  after_sequence: number;
-  failures: number;
-  failing_since: number | null;
-  rests_until: number | null;
-  created_by: string;
-  created_at: number;
-  version: number;
-}
 
 /** Fields of a webhook that people choose. */
 export interface WebhookSettings {
@@ -51,6 +32,29 @@ export interface StoredWebhook extends WebhookSettings, EndpointHealth {
 
 /** Fields of a new webhook. */
 export type NewWebhookRow = WebhookSettings & Pick<StoredWebhook, "id" | "createdBy" | "createdAt">;
+
+const SETTINGS: Columns<WebhookSettings> = {
+  url: "url",
+  types: json("types"),
+  description: "description",
+  isEnabled: flag("is_enabled"),
+};
+
+const COLUMNS: Columns<StoredWebhook> = {
+  ...SETTINGS,
+  number: "number",
+  id: "id",
+  sealed: "secrets",
+  previousExpiresAt: "previous_expires_at",
+  disabledReason: "disabled_reason",
+  afterSequence: "after_sequence",
+  failures: "failures",
+  failingSince: "failing_since",
+  cooldownUntil: "rests_until",
+  createdBy: "created_by",
+  createdAt: "created_at",
+  version: "version",
+};
 
 const LAST_SEQUENCE = "(SELECT coalesce(max(sequence), 0) FROM journal)";
 
@@ -92,12 +96,13 @@ export class WebhookStore {
    * @throws StorageError `condition` if the tenant has that many
    */
   async insert(tenantId: string, webhook: NewWebhookRow, secret: string, most: number, origin: Origin): Promise<void> {
-    const { id, url, types, description, createdBy, createdAt } = webhook;
+    const { id, createdBy, createdAt } = webhook;
+    const { names, placeholders, values } = toSql(SETTINGS, webhook);
     const sealed = await this.#seal(tenantId, id, [secret]);
     const statement = {
-      sql: `INSERT INTO webhooks (id, url, types, description, secrets, after_sequence, created_by, created_at)
-            SELECT ?, ?, ?, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
-      params: [id, url, JSON.stringify(types), description, sealed, createdBy, createdAt, most],
+      sql: `INSERT INTO webhooks (${names}, id, secrets, after_sequence, created_by, created_at)
+            SELECT ${placeholders}, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
+      params: [...values, id, sealed, createdBy, createdAt, most],
     };
     await this.#change(tenantId, statement, origin, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
   }
@@ -114,14 +119,15 @@ export class WebhookStore {
     origin: Origin,
     then: readonly Statement[],
   ): Promise<void> {
-    const { url, types, description, isEnabled } = settings;
+    const { url, isEnabled } = settings;
+    const { assignments, values } = toSql(SETTINGS, settings);
     const isFresh = url !== webhook.url || (isEnabled && !webhook.isEnabled);
     const statement = {
-      sql: `UPDATE webhooks SET url = ?, types = ?, description = ?, is_enabled = ?, version = version + 1
+      sql: `UPDATE webhooks SET ${assignments}, version = version + 1
             ${isEnabled ? ", disabled_reason = NULL" : ""} ${isEnabled && !webhook.isEnabled ? `, after_sequence = ${LAST_SEQUENCE}` : ""}
             ${isFresh ? ", failures = 0, failing_since = NULL, rests_until = NULL" : ""}
             WHERE id = ? AND version = ?`,
-      params: [url, JSON.stringify(types), description, isEnabled ? 1 : 0, webhook.id, webhook.version],
+      params: [...values, webhook.id, webhook.version],
     };
     const change = { before: auditedState(webhook), after: auditedState(settings) };
     await this.#change(tenantId, statement, origin, { ...entryOf(webhook.id, "webhook.changed"), ...change }, then);
@@ -163,7 +169,7 @@ export class WebhookStore {
   }
 
   async #query(tenantId: string, sql: string, params: SqlValue[]): Promise<StoredWebhook[]> {
-    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)).map(fromRow);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
 }
 
@@ -199,25 +205,4 @@ function auditedState({ url, types, isEnabled }: WebhookSettings) {
 
 function ownerOf(tenantId: string, id: string) {
   return { tenantId, name: `webhooks/${id}` };
-}
-
-function fromRow(row: Row): StoredWebhook {
-  return {
-    number: row.number,
-    id: row.id,
-    url: row.url,
-    types: JSON.parse(row.types) as string[],
-    description: row.description,
-    sealed: row.secrets,
-    previousExpiresAt: row.previous_expires_at,
-    isEnabled: row.is_enabled === 1,
-    disabledReason: row.disabled_reason,
-    afterSequence: row.after_sequence,
-    failures: row.failures,
-    failingSince: row.failing_since,
-    cooldownUntil: row.rests_until,
-    createdBy: row.created_by,
-    createdAt: row.created_at,
-    version: row.version,
-  };
 }

@@ -4,7 +4,7 @@ import { OperatorInvitations } from "../../core/platform/operator-invitations.ts
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import type { MemberRow } from "../people/members/member-directory.ts";
+import type { MemberRow } from "../people/members/member-store.ts";
 import { Operators } from "./operators.ts";
 
 test("an invitation makes somebody owner once, also if they repeat the request or the gateway restarts", async () => {

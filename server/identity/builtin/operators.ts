@@ -6,6 +6,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
+import { makeOwner } from "../people/members/member-store.ts";
 
 export interface OperatorsOptions {
   readonly invitations: OperatorInvitations;
@@ -82,16 +83,11 @@ export class Operators {
       const before = row === undefined || row.removed === 1 ? null : { role: row.role };
       if (before?.role === "owner") return;
       const time = now();
-      const statement = {
-        sql: `INSERT INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, 'owner', ?, ?)
-              ON CONFLICT (user_id) DO UPDATE SET role = excluded.role, updated_at = excluded.updated_at, removed = 0`,
-        params: [userId, email, time, time],
-      };
       const type = before === null ? "member.added" : "member.role_changed";
       const change = { data: { role: "owner" }, before, after: { role: "owner" } };
       const origin = { actor: `operator:${userId}`, address: null, correlationId: null };
       await storage.transact({ kind: "registry", tenantId }, [
-        statement,
+        makeOwner(userId, email ?? "", time),
         journalEntry(origin, { type, subject: `members/${userId}`, ...change }, time),
       ]);
       await onOwner(tenantId, userId);

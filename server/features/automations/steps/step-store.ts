@@ -1,4 +1,5 @@
-import type { AutomationStep, ErrorCode, StepStatus } from "../../../../generated/gateway/types.ts";
+import type { AutomationStep } from "../../../../generated/gateway/types.ts";
+import { type Columns, fromRows, group } from "../../../core/storage/columns.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { StoredStep } from "./stored-step.ts";
@@ -9,24 +10,6 @@ declare module "../../../core/storage/change-notifications.ts" {
   }
 }
 
-interface Row {
-  place: number;
-  name: string;
-  status: StepStatus;
-  session_id: string | null;
-  turn_id: string | null;
-  answer: string | null;
-  question: string | null;
-  comment: string | null;
-  decided_by: string | null;
-  decide_until: number | null;
-  started_at: number | null;
-  ended_at: number | null;
-  cost: string | null;
-  error_code: ErrorCode | null;
-  error_message: string | null;
-}
-
 /** Outcome of the work of an agent. */
 export interface StepEnd {
   readonly status: "succeeded" | "failed" | "cancelled";
@@ -34,6 +17,23 @@ export interface StepEnd {
   readonly cost: string | null;
   readonly error: StoredStep["error"];
 }
+
+const COLUMNS: Columns<StoredStep> = {
+  place: "place",
+  name: "name",
+  status: "status",
+  sessionId: "session_id",
+  turnId: "turn_id",
+  answer: "answer",
+  question: "question",
+  comment: "comment",
+  decidedBy: "decided_by",
+  decideUntil: "decide_until",
+  startedAt: "started_at",
+  endedAt: "ended_at",
+  cost: "cost",
+  error: group({ code: "error_code", message: "error_message" }),
+};
 
 /** Reads the steps of runs. */
 export class StepStore {
@@ -46,7 +46,7 @@ export class StepStore {
   /** Lists the steps of a run in their order. Empty for runs without steps, and before the run has started. */
   async list(tenantId: string, runId: string): Promise<StoredStep[]> {
     const sql = "SELECT * FROM automation_steps WHERE run_id = ? ORDER BY place";
-    return (await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [runId])).map(toStep);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, [runId]));
   }
 }
 
@@ -118,18 +118,4 @@ export function endSteps(runId: string, now: number): Statement {
       ended_at = CASE WHEN status IN ('running', 'waiting') THEN ? ELSE ended_at END
     WHERE run_id = ?`;
   return { sql, params: [now, runId] };
-}
-
-function toStep(row: Row): StoredStep {
-  const { place, name, status, answer, question, comment, cost, error_code: code, error_message: message } = row;
-  return {
-    ...{ place, name, status, answer, question, comment, cost },
-    sessionId: row.session_id,
-    turnId: row.turn_id,
-    decidedBy: row.decided_by,
-    decideUntil: row.decide_until,
-    startedAt: row.started_at,
-    endedAt: row.ended_at,
-    error: code === null ? null : { code, message: message ?? "" },
-  };
 }

@@ -1,6 +1,7 @@
 import type { Member } from "../../../core/request/membership.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import { membersWithEmail } from "../../../identity/people/members/member-store.ts";
 import type { Person } from "./channel.ts";
 
 /** Finds the members of a tenant who write in threads of other services. */
@@ -35,8 +36,6 @@ export class Participants {
   }
 
   async #withEmail(email: string): Promise<string[]> {
-    const sql = "SELECT user_id FROM members WHERE removed = 0 AND lower(email) = lower(?) LIMIT 2";
-    const registry = { kind: "registry", tenantId: this.#tenantId } as const;
-    return (await this.#storage.query<{ user_id: string }>(registry, sql, [email])).map(({ user_id: userId }) => userId);
+    return (await membersWithEmail(this.#storage, this.#tenantId, email)).map(({ user_id: userId }) => userId);
   }
 }

@@ -9,6 +9,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { moveToWorkspace } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
+import { readMember } from "../../../identity/people/members/member-store.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { clone } from "./clone.ts";
 import { cloneUrl, gitEnvironment, gitHostOf } from "./git-address.ts";
@@ -165,9 +166,7 @@ export class RepositoryClones {
 
   /** Returns the address by which the commits of a session name its creator. */
   async #authorOf(tenantId: string, userId: string): Promise<string> {
-    const sql = "SELECT email FROM members WHERE user_id = ?";
-    const [member] = await this.#options.storage.query<{ email: string | null }>({ kind: "registry", tenantId }, sql, [userId]);
-    return member?.email || userId;
+    return (await readMember(this.#options.storage, tenantId, userId))?.email || userId;
   }
 }
 

@@ -1,6 +1,7 @@
 import type { RoomAgentError } from "../../../../generated/gateway/types.ts";
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobType } from "../../../core/jobs/job.ts";
+import { type Columns, fromRows, group, json } from "../../../core/storage/columns.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
@@ -35,18 +36,14 @@ export interface AgentProgress {
   readonly error: RoomAgentError | null;
 }
 
-interface Row {
-  readonly epoch: string;
-  readonly read_seq: number;
-  readonly names: string;
-  readonly backlog: string;
-  readonly turn_at: number;
-  readonly turn_job: string | null;
-  readonly turn_events: string;
-  readonly session_id: string | null;
-  readonly session_user: string;
-  readonly error: string | null;
-}
+const COLUMNS: Columns<AgentProgress> = {
+  position: group({ epoch: "epoch", seq: "read_seq", names: json("names") }),
+  backlog: json("backlog"),
+  turnAt: "turn_at",
+  turn: group({ jobId: "turn_job", events: json("turn_events") }),
+  session: group({ id: "session_id", userId: "session_user" }),
+  error: json("error"),
+};
 
 const OF_AGENT = "WHERE log_id = ? AND agent_type = ?";
 const WRITE = `
@@ -68,8 +65,7 @@ export class AgentStore {
   /** Returns null if nothing was read for the agent yet. */
   async read(tenantId: string, { logId, agentType }: AgentKey): Promise<AgentProgress | null> {
     const sql = `SELECT * FROM room_agents ${OF_AGENT}`;
-    const [row] = await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [logId, agentType]);
-    return row === undefined ? null : progressOf(row);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, [logId, agentType]))[0] ?? null;
   }
 
   /** Lists the agents that have progress. */
@@ -123,15 +119,4 @@ export function storeSession({ logId, agentType }: AgentKey, sessionId: string, 
 
 export function deleteProgress({ logId, agentType }: AgentKey): Statement {
   return { sql: `DELETE FROM room_agents ${OF_AGENT}`, params: [logId, agentType] };
-}
-
-function progressOf(row: Row): AgentProgress {
-  return {
-    position: { epoch: row.epoch, seq: row.read_seq, names: JSON.parse(row.names) as string[] },
-    backlog: JSON.parse(row.backlog) as Backlog,
-    turnAt: row.turn_at,
-    turn: row.turn_job === null ? null : { jobId: row.turn_job, events: JSON.parse(row.turn_events) as Backlog },
-    session: row.session_id === null ? null : { id: row.session_id, userId: row.session_user },
-    error: row.error === null ? null : (JSON.parse(row.error) as RoomAgentError),
-  };
 }

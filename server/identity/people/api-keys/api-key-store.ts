@@ -1,27 +1,8 @@
 import type { Permission } from "../../../../generated/gateway/types.ts";
+import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
 import { type EntryDraft, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-
-/** Row of an API key in the registry of its tenant. */
-interface Row {
-  number: number;
-  id: string;
-  name: string;
-  /** JSON list. */
-  permissions: string;
-  /** JSON list; empty if the key can be used from everywhere. */
-  allowed_addresses: string;
-  hash: string;
-  /** Hash of the secret before the last rotation. */
-  previous_hash: string | null;
-  previous_expires_at: number | null;
-  expires_at: number | null;
-  last_used_at: number | null;
-  created_by: string;
-  created_at: number;
-  version: number;
-}
 
 /** A stored API key. Times are in Unix milliseconds. */
 export interface StoredKey {
@@ -44,6 +25,29 @@ export interface StoredKey {
 /** Fields of a key that its owner chooses. */
 export type KeySettings = Pick<StoredKey, "name" | "permissions" | "allowedAddresses" | "expiresAt">;
 
+const SETTINGS: Columns<KeySettings> = {
+  name: "name",
+  permissions: json("permissions"),
+  allowedAddresses: json("allowed_addresses"),
+  expiresAt: "expires_at",
+};
+
+const COLUMNS: Columns<StoredKey> = {
+  ...SETTINGS,
+  number: "number",
+  id: "id",
+  hash: "hash",
+  previousHash: "previous_hash",
+  previousExpiresAt: "previous_expires_at",
+  lastUsedAt: "last_used_at",
+  createdBy: "created_by",
+  createdAt: "created_at",
+  version: "version",
+};
+
+/** Reads the row of a key by its ID. */
+export const READ_KEY = "SELECT * FROM api_keys WHERE id = ?";
+
 /** Reads and writes the API keys of a tenant. */
 export class ApiKeyStore {
   readonly #storage: Storage;
@@ -53,7 +57,7 @@ export class ApiKeyStore {
   }
 
   async read(tenantId: string, id: string): Promise<StoredKey | null> {
-    const [key] = await this.#query(tenantId, "SELECT * FROM api_keys WHERE id = ?", [id]);
+    const [key] = await this.#query(tenantId, READ_KEY, [id]);
     return key ?? null;
   }
 
@@ -75,21 +79,22 @@ export class ApiKeyStore {
    * @throws StorageError `condition` if the owner has that many, or was removed from the tenant
    */
   async insert(tenantId: string, key: Omit<StoredKey, "number">, most: number, origin: Origin): Promise<void> {
+    const { names, placeholders, values } = toSql(COLUMNS, key);
+    // @reads members: a member who is removed at the same time must not keep a key.
     const statement = {
-      sql: `INSERT INTO api_keys (id, name, permissions, allowed_addresses, hash, expires_at, created_by, created_at, version)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ? FROM members
+      sql: `INSERT INTO api_keys (${names}) SELECT ${placeholders} FROM members
             WHERE user_id = ? AND removed = 0 AND (SELECT count(*) FROM api_keys WHERE created_by = user_id) < ?`,
-      params: [key.id, ...valuesOf(key), key.hash, key.expiresAt, key.createdBy, key.createdAt, key.version, key.createdBy, most],
+      params: [...values, key.createdBy, most],
     };
     await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
   }
 
   /** @throws StorageError `condition` if the key has changed since it was read */
   async update(tenantId: string, key: StoredKey, settings: KeySettings, origin: Origin): Promise<void> {
+    const { assignments, values } = toSql(SETTINGS, settings);
     const statement = {
-      sql: `UPDATE api_keys SET name = ?, permissions = ?, allowed_addresses = ?, expires_at = ?, version = version + 1
-            WHERE id = ? AND version = ?`,
-      params: [...valuesOf(settings), settings.expiresAt, key.id, key.version],
+      sql: `UPDATE api_keys SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?`,
+      params: [...values, key.id, key.version],
     };
     const change = { before: auditedState(key), after: auditedState(settings) };
     await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.changed"), ...change });
@@ -136,32 +141,8 @@ export class ApiKeyStore {
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredKey[]> {
-    const rows = await this.#storage.query<Row & Record<string, SqlValue>>({ kind: "registry", tenantId }, sql, params);
-    return rows.map(toKey);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
-}
-
-function toKey(row: Row): StoredKey {
-  const { number, id, name, hash, version } = row;
-  return {
-    number,
-    id,
-    name,
-    permissions: JSON.parse(row.permissions) as Permission[],
-    allowedAddresses: JSON.parse(row.allowed_addresses) as string[],
-    hash,
-    previousHash: row.previous_hash,
-    previousExpiresAt: row.previous_expires_at,
-    expiresAt: row.expires_at,
-    lastUsedAt: row.last_used_at,
-    createdBy: row.created_by,
-    createdAt: row.created_at,
-    version,
-  };
-}
-
-function valuesOf({ name, permissions, allowedAddresses }: KeySettings): string[] {
-  return [name, JSON.stringify(permissions), JSON.stringify(allowedAddresses)];
 }
 
 function entryOf<Type extends "api_key.created" | "api_key.changed" | "api_key.rotated" | "api_key.deleted">(id: string, type: Type) {

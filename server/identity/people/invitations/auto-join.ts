@@ -5,6 +5,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { grantOf, type MemberDirectory } from "../members/member-directory.ts";
+import { hasOwner, insertMember } from "../members/member-store.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 
 export interface AutoJoinOptions {
@@ -50,15 +51,9 @@ export class AutoJoin {
   async #add(tenantId: string, role: string, { userId, email }: Person): Promise<void> {
     const { storage, gateways, index, roles, now, onJoined } = this.#options;
     const grant = await roles.grant(tenantId, role);
-    const sql = "SELECT 1 AS found FROM members WHERE role = 'owner' AND removed = 0 LIMIT 1";
-    const hasOwner = (await storage.query({ kind: "registry", tenantId }, sql, [])).length > 0;
     // The role may have been deleted.
-    if (grant === null || !hasOwner) return;
-    const time = now();
-    const join = {
-      sql: "INSERT OR IGNORE INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, ?, ?, ?)",
-      params: [userId, email, role, time, time],
-    };
+    if (grant === null || !(await hasOwner(storage, tenantId))) return;
+    const join = insertMember({ userId, email, role }, now());
     const change = { data: { role }, before: null, after: { role } };
     const entry = journalEntry(byUser(userId), { type: "member.joined", subject: `members/${userId}`, ...change });
     await index.add(tenantId, userId);

@@ -10,6 +10,7 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import { readMember, replaceMember } from "../members/member-store.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 
 /** A stored invitation. Of its token, only a hash is stored. */
@@ -57,6 +58,7 @@ export interface InvitationsOptions {
 export const BY_OPERATOR = "";
 
 /** Earlier versions stored the first owner's invitation here, without a maker. Its link is replaced by one for an operator. */
+// @reads members: the first owner's invitation ends in the transaction in which somebody joins.
 const OPEN = `accepted_by IS NULL AND expires_at > ? AND created_by IS NOT NULL
   AND (created_by <> '${BY_OPERATOR}' OR NOT EXISTS (SELECT 1 FROM members))`;
 
@@ -165,12 +167,7 @@ export class Invitations {
       params: [userId, time, row.id, time],
       expectChanges: 1,
     };
-    const join: Statement = {
-      sql: `INSERT INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, ?, ?, ?)
-            ON CONFLICT (user_id) DO UPDATE
-            SET email = excluded.email, role = excluded.role, created_at = excluded.created_at, updated_at = excluded.updated_at, removed = 0`,
-      params: [userId, email === "" ? null : email, row.role, time, time],
-    };
+    const join = replaceMember({ userId, email, role: row.role }, time);
     const entry = journalEntry(byUser(userId), {
       type: "invitation.accepted",
       subject: subjectOf(row.id),
@@ -201,9 +198,8 @@ export class Invitations {
 
   /** Returns the name of a member's role; null if the user is no member. */
   async #roleOf(tenantId: string, userId: string): Promise<string | null> {
-    const sql = "SELECT role FROM members WHERE user_id = ? AND removed = 0";
-    const [member] = await this.#options.storage.query<{ role: string }>({ kind: "registry", tenantId }, sql, [userId]);
-    return member?.role ?? null;
+    const member = await readMember(this.#options.storage, tenantId, userId);
+    return member?.removed === 0 ? member.role : null;
   }
 
   /**

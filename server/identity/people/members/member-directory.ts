@@ -7,19 +7,7 @@ import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
-
-/** A member's row. */
-export interface MemberRow {
-  user_id: string;
-  email: string | null;
-  role: string;
-  /** Permissions of a custom role, as JSON; null for a predefined role. */
-  role_permissions: string | null;
-  created_at: number;
-  updated_at: number;
-  /** 1 if the member was removed and must not rejoin automatically. */
-  removed: number;
-}
+import { firstJoin, insertFirstMember, insertMember, listMembers, type MemberRow, readMember, setEmail } from "./member-store.ts";
 
 export interface MemberDirectoryOptions {
   storage: Storage;
@@ -36,8 +24,6 @@ export interface MemberDirectoryOptions {
   /** Logs a failure that is not reported to any client. */
   warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
 }
-
-const SELECT = "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
 
 /**
  * Members of all tenants. Each active member has one shared object, held by weak reference: it exists while a connection, a stream or a
@@ -91,17 +77,12 @@ export class MemberDirectory {
 
   /** Lists the members of a tenant in the order in which they joined. */
   list(tenantId: string): Promise<MemberRow[]> {
-    return this.#options.storage.query<MemberRow>(
-      { kind: "registry", tenantId },
-      `${SELECT} WHERE removed = 0 ORDER BY created_at, user_id`,
-      [],
-    );
+    return listMembers(this.#options.storage, tenantId);
   }
 
   /** Reads a member's row, even if removed; undefined if there is none. */
-  async read(tenantId: string, userId: string): Promise<MemberRow | undefined> {
-    const [row] = await this.#options.storage.query<MemberRow>({ kind: "registry", tenantId }, `${SELECT} WHERE user_id = ?`, [userId]);
-    return row;
+  read(tenantId: string, userId: string): Promise<MemberRow | undefined> {
+    return readMember(this.#options.storage, tenantId, userId);
   }
 
   /** Returns a member with their current permissions; null if the user is not a member, and must not join by this. */
@@ -176,19 +157,15 @@ export class MemberDirectory {
     const row = await this.read(tenantId, userId);
     if (row !== undefined || hasAccounts) return row;
     // The first member may be this user, who has just joined at another gateway.
-    if (autoJoinRole === null && (await this.#hasMembers(tenantId))) return this.read(tenantId, userId);
+    if (autoJoinRole === null && (await firstJoin(storage, tenantId)) !== null) return this.read(tenantId, userId);
     await index.add(tenantId, userId);
     await storage.transact({ kind: "registry", tenantId }, joinStatements(userId, email, autoJoinRole, now()));
     return this.read(tenantId, userId);
   }
 
-  async #hasMembers(tenantId: string): Promise<boolean> {
-    return (await this.#options.storage.query({ kind: "registry", tenantId }, "SELECT 1 FROM members LIMIT 1", [])).length > 0;
-  }
-
   async #writeEmail(tenantId: string, userId: string, email: string): Promise<void> {
     const { storage, now, warn } = this.#options;
-    const statement = { sql: "UPDATE members SET email = ?, updated_at = ? WHERE user_id = ?", params: [email, now(), userId] };
+    const statement = setEmail(userId, email, now());
     const subject = `members/${userId}`;
     const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
     await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
@@ -204,7 +181,6 @@ export function grantOf({ role, role_permissions: permissions }: Pick<MemberRow,
 
 /** Statements of one transaction, so that only one of two concurrent first users becomes owner. */
 function joinStatements(userId: string, email: string, role: Role | null, now: number): Statement[] {
-  const values = [userId, email === "" ? null : email];
   const joined = (as: Role) =>
     journalEntry(byUser(userId), {
       type: "member.joined",
@@ -213,20 +189,8 @@ function joinStatements(userId: string, email: string, role: Role | null, now: n
       before: null,
       after: { role: as },
     });
-  const owner = {
-    sql: "INSERT INTO members (user_id, email, role, created_at, updated_at) SELECT ?, ?, 'owner', ?, ? WHERE NOT EXISTS (SELECT 1 FROM members)",
-    params: [...values, now, now],
-  };
-  if (role === null) return [owner, joined("owner")];
-  return [
-    owner,
-    joined("owner"),
-    {
-      sql: "INSERT OR IGNORE INTO members (user_id, email, role, created_at, updated_at) VALUES (?, ?, ?, ?, ?)",
-      params: [...values, role, now, now],
-    },
-    joined(role),
-  ];
+  const asOwner = [insertFirstMember({ userId, email, role: "owner" }, now), joined("owner")];
+  return role === null ? asOwner : [...asOwner, insertMember({ userId, email, role }, now), joined(role)];
 }
 
 function keyOf(tenantId: string, userId: string): string {

@@ -11,7 +11,8 @@ import { type EntryDraft, journalEntry, type Origin } from "../../../core/storag
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
-import { grantOf, type MemberDirectory, type MemberRow } from "./member-directory.ts";
+import { grantOf, type MemberDirectory } from "./member-directory.ts";
+import { addMember, type MemberRow, removeMember, setRole } from "./member-store.ts";
 import type { RoleChanges } from "./role-changes.ts";
 
 export interface MembersServiceOptions {
@@ -29,9 +30,6 @@ export interface MembersServiceOptions {
   onRemoved: (tenantId: string, userId: string) => void;
   now: () => number;
 }
-
-/** SQL condition: the tenant keeps at least one owner without this member. */
-const ANOTHER_OWNER = "(role <> 'owner' OR (SELECT count(*) FROM members WHERE role = 'owner' AND removed = 0) > 1)";
 
 /** Lists, adds and removes members and sets their roles. Changes apply immediately, also to open connections. */
 export class MembersService implements MembersHandlers<Call> {
@@ -66,14 +64,7 @@ export class MembersService implements MembersHandlers<Call> {
   async #add(userId: string, grant: RoleGrant, call: Call): Promise<void> {
     const { name: role } = grant;
     refuseOwnersToAdmins(call, role);
-    const now = this.#options.now();
-    const statement = {
-      sql: `INSERT INTO members (user_id, role, created_at, updated_at) VALUES (?, ?, ?, ?)
-            ON CONFLICT (user_id) DO UPDATE SET role = excluded.role, created_at = excluded.created_at, updated_at = excluded.updated_at, removed = 0
-            WHERE removed = 1`,
-      params: [userId, role, now, now],
-      expectChanges: 1,
-    };
+    const statement = addMember(userId, role, this.#options.now());
     await this.#options.index.add(call.membership.tenantId, userId);
     await this.#transact(
       call,
@@ -89,11 +80,7 @@ export class MembersService implements MembersHandlers<Call> {
     const existing = await this.#existing(userId, call);
     refuseOwnersToAdmins(call, role, existing);
     requireGrant(grantOf(existing), call, OVER_ME);
-    const statement = {
-      sql: `UPDATE members SET role = ?, updated_at = ? WHERE user_id = ? AND removed = 0 AND (? = 'owner' OR ${ANOTHER_OWNER})`,
-      params: [role, this.#options.now(), userId, role],
-      expectChanges: 1,
-    };
+    const statement = setRole(userId, role, this.#options.now());
     const entry = { type: "member.role_changed", subject: `members/${userId}`, data: { role } } as const;
     await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: { role } }, lastOwner);
     this.#applied(call, userId, grant);
@@ -103,11 +90,7 @@ export class MembersService implements MembersHandlers<Call> {
     const existing = await this.#existing(userId, call);
     refuseOwnersToAdmins(call, null, existing);
     requireGrant(grantOf(existing), call, OVER_ME);
-    const statement = {
-      sql: `UPDATE members SET removed = 1, updated_at = ? WHERE user_id = ? AND removed = 0 AND ${ANOTHER_OWNER}`,
-      params: [this.#options.now(), userId],
-      expectChanges: 1,
-    };
+    const statement = removeMember(userId, this.#options.now());
     const entry = { type: "member.removed", subject: `members/${userId}`, data: {} } as const;
     const endings = await this.#options.endingsOf(call.membership.tenantId, userId, call.origin);
     await this.#transact(call, statement, { ...entry, before: { role: existing.role }, after: null }, lastOwner, endings);

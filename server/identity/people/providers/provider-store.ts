@@ -1,4 +1,5 @@
 import type { SealedSecrets } from "../../../core/security/sealed-secrets.ts";
+import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
 import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
@@ -21,16 +22,16 @@ export interface StoredProvider extends NewStoredProvider {
   readonly version: number;
 }
 
-interface Row {
-  name: string;
-  company: string;
-  issuer: string;
-  client_id: string;
-  client_secret: string;
-  role: string | null;
-  endpoints: string;
-  version: number;
-}
+const SETTINGS: Columns<Omit<StoredProvider, "version">> = {
+  name: "name",
+  company: "company",
+  issuer: "issuer",
+  clientId: "client_id",
+  clientSecret: "client_secret",
+  role: "role",
+  endpoints: json("endpoints"),
+};
+const COLUMNS: Columns<StoredProvider> = { ...SETTINGS, version: "version" };
 
 /** Reads and writes the sign-in providers of a tenant. */
 export class ProviderStore {
@@ -69,20 +70,13 @@ export class ProviderStore {
     existing: StoredProvider | null,
     origin: Origin,
   ): Promise<void> {
-    const { name, company, issuer, clientId, role, endpoints } = provider;
-    const sealed = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, secret);
-    const params = [company, issuer, clientId, sealed, role, JSON.stringify(endpoints), name];
+    const { name } = provider;
+    const clientSecret = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, secret);
+    const { names, placeholders, assignments, values } = toSql(SETTINGS, { ...provider, clientSecret });
     const statement =
       existing === null
-        ? {
-            sql: "INSERT INTO sign_in_providers (company, issuer, client_id, client_secret, role, endpoints, name) VALUES (?, ?, ?, ?, ?, ?, ?)",
-            params,
-          }
-        : {
-            sql: `UPDATE sign_in_providers
-                  SET company = ?, issuer = ?, client_id = ?, client_secret = ?, role = ?, endpoints = ?, version = version + 1 WHERE name = ?`,
-            params,
-          };
+        ? { sql: `INSERT INTO sign_in_providers (${names}) VALUES (${placeholders})`, params: values }
+        : { sql: `UPDATE sign_in_providers SET ${assignments}, version = version + 1 WHERE name = ?`, params: [...values, name] };
     const entry = journalEntry(origin, {
       type: existing === null ? "sign_in_provider.created" : "sign_in_provider.changed",
       subject: subjectOf(name),
@@ -102,13 +96,7 @@ export class ProviderStore {
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredProvider[]> {
-    const rows = await this.#storage.query<Row & Record<string, SqlValue>>({ kind: "registry", tenantId }, sql, params);
-    return rows.map(({ client_id: clientId, client_secret: clientSecret, endpoints, ...row }) => ({
-      ...row,
-      clientId,
-      clientSecret,
-      endpoints: JSON.parse(endpoints) as ProviderEndpoints,
-    }));
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
 }
 

@@ -2,17 +2,10 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { customGrant, isPredefined, predefinedGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
+import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
 import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-
-interface Row {
-  name: string;
-  description: string;
-  /** JSON list. */
-  permissions: string;
-  version: number;
-}
 
 /** A custom role. */
 export interface StoredRole {
@@ -21,6 +14,16 @@ export interface StoredRole {
   readonly permissions: readonly Permission[];
   readonly version: number;
 }
+
+const SETTINGS: Columns<Omit<StoredRole, "version">> = {
+  name: "name",
+  description: "description",
+  permissions: json("permissions"),
+};
+const COLUMNS: Columns<StoredRole> = { ...SETTINGS, version: "version" };
+
+/** Reads the row of a role by its name. */
+export const READ_ROLE = "SELECT * FROM roles WHERE name = ?";
 
 /** Reads and writes the custom roles. */
 export class RoleStore {
@@ -31,7 +34,7 @@ export class RoleStore {
   }
 
   async read(tenantId: string, name: string): Promise<StoredRole | null> {
-    const [role] = await this.#query(tenantId, "SELECT * FROM roles WHERE name = ?", [name]);
+    const [role] = await this.#query(tenantId, READ_ROLE, [name]);
     return role ?? null;
   }
 
@@ -54,18 +57,15 @@ export class RoleStore {
    * @throws GatewayError CONFLICT if the tenant has too many
    */
   async write(tenantId: string, role: Omit<StoredRole, "version">, existing: StoredRole | null, origin: Origin): Promise<void> {
-    const { name, description } = role;
-    const permissions = JSON.stringify(role.permissions);
+    const { name } = role;
+    const { names, placeholders, assignments, values } = toSql(SETTINGS, role);
     const statement =
       existing === null
         ? {
-            sql: "INSERT INTO roles (name, description, permissions) SELECT ?, ?, ? WHERE (SELECT count(*) FROM roles) < ?",
-            params: [name, description, permissions, LIMITS.ownRoles],
+            sql: `INSERT INTO roles (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM roles) < ?`,
+            params: [...values, LIMITS.ownRoles],
           }
-        : {
-            sql: "UPDATE roles SET description = ?, permissions = ?, version = version + 1 WHERE name = ?",
-            params: [description, permissions, name],
-          };
+        : { sql: `UPDATE roles SET ${assignments}, version = version + 1 WHERE name = ?`, params: [...values, name] };
     const entry = journalEntry(origin, {
       type: existing === null ? "role.created" : "role.changed",
       subject: `roles/${name}`,
@@ -79,6 +79,7 @@ export class RoleStore {
 
   /** Deletes a role unless a member has it. Returns whether it was deleted. */
   async delete(tenantId: string, { name, permissions }: StoredRole, origin: Origin): Promise<boolean> {
+    // @reads members: nobody may get the role between the check and the deletion.
     const statement = {
       sql: "DELETE FROM roles WHERE name = ? AND NOT EXISTS (SELECT 1 FROM members WHERE role = ? AND removed = 0)",
       params: [name, name],
@@ -90,7 +91,6 @@ export class RoleStore {
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredRole[]> {
-    const rows = await this.#storage.query<Row & Record<string, SqlValue>>({ kind: "registry", tenantId }, sql, params);
-    return rows.map(({ permissions, ...row }) => ({ ...row, permissions: JSON.parse(permissions) as Permission[] }));
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
 }

@@ -1,0 +1,106 @@
+import type { Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+
+/** A row of the table `members`. */
+export interface MemberRow {
+  user_id: string;
+  email: string | null;
+  role: string;
+  /** Permissions of a custom role, as JSON; null for a predefined role. */
+  role_permissions: string | null;
+  created_at: number;
+  updated_at: number;
+  /** 1 if the member was removed and must not rejoin automatically. */
+  removed: number;
+}
+
+/** A person who becomes a member. */
+export interface NewMember {
+  readonly userId: string;
+  /** Empty if it is unknown. */
+  readonly email: string;
+  readonly role: string;
+}
+
+type Reader = Pick<Storage, "query">;
+
+/** @reads roles: a member's permissions must be as current as the row. */
+const SELECT = "SELECT members.*, roles.permissions AS role_permissions FROM members LEFT JOIN roles ON roles.name = members.role";
+/** Reads a `MemberRow` by the ID of its user. */
+export const READ_MEMBER = `${SELECT} WHERE user_id = ?`;
+/** Condition: the tenant keeps at least one owner without this member. */
+const ANOTHER_OWNER = "(role <> 'owner' OR (SELECT count(*) FROM members WHERE role = 'owner' AND removed = 0) > 1)";
+const REJOIN = "ON CONFLICT (user_id) DO UPDATE SET role = excluded.role, updated_at = excluded.updated_at, removed = 0";
+
+/** Reads a member's row, even if removed; undefined if there is none. */
+export async function readMember(storage: Reader, tenantId: string, userId: string): Promise<MemberRow | undefined> {
+  return (await storage.query<MemberRow>({ kind: "registry", tenantId }, READ_MEMBER, [userId]))[0];
+}
+
+/** Lists the members of a tenant in the order in which they joined. */
+export function listMembers(storage: Reader, tenantId: string): Promise<MemberRow[]> {
+  return storage.query({ kind: "registry", tenantId }, `${SELECT} WHERE removed = 0 ORDER BY created_at, user_id`, []);
+}
+
+/** Returns the members with an email address, in any case. */
+export function membersWithEmail(storage: Reader, tenantId: string, email: string): Promise<MemberRow[]> {
+  return storage.query({ kind: "registry", tenantId }, `${SELECT} WHERE removed = 0 AND lower(email) = lower(?)`, [email]);
+}
+
+/** Returns the time at which the first member joined, in Unix milliseconds; null if the tenant has never had one. */
+export async function firstJoin(storage: Reader, tenantId: string): Promise<number | null> {
+  const sql = "SELECT min(created_at) AS time FROM members";
+  return (await storage.query<{ time: number | null }>({ kind: "registry", tenantId }, sql, []))[0]?.time ?? null;
+}
+
+export async function hasOwner(storage: Reader, tenantId: string): Promise<boolean> {
+  const sql = "SELECT 1 FROM members WHERE role = 'owner' AND removed = 0 LIMIT 1";
+  return (await storage.query({ kind: "registry", tenantId }, sql, [])).length > 0;
+}
+
+/** Returns the statement that adds a member unless the tenant has or had one. */
+export function insertFirstMember(member: NewMember, now: number): Statement {
+  return insertion(member, now, "WHERE NOT EXISTS (SELECT 1 FROM members)");
+}
+
+/** Returns the statement that adds a person who has never been a member. */
+export function insertMember(member: NewMember, now: number): Statement {
+  return insertion(member, now, "WHERE TRUE ON CONFLICT DO NOTHING");
+}
+
+/** Returns the statement that adds a member, also one who was removed. It fails for a current member. */
+export function addMember(userId: string, role: string, now: number): Statement {
+  const statement = insertion({ userId, email: "", role }, now, `WHERE TRUE ${REJOIN}, created_at = excluded.created_at WHERE removed = 1`);
+  return { ...statement, expectChanges: 1 };
+}
+
+/** Returns the statement that adds a member, and replaces an earlier membership. */
+export function replaceMember(member: NewMember, now: number): Statement {
+  return insertion(member, now, `WHERE TRUE ${REJOIN}, created_at = excluded.created_at, email = excluded.email`);
+}
+
+/** Returns the statement that makes a person an owner, whether or not they are a member. */
+export function makeOwner(userId: string, email: string, now: number): Statement {
+  return insertion({ userId, email, role: "owner" }, now, `WHERE TRUE ${REJOIN}`);
+}
+
+export function setEmail(userId: string, email: string, now: number): Statement {
+  return { sql: "UPDATE members SET email = ?, updated_at = ? WHERE user_id = ?", params: [email, now, userId] };
+}
+
+/** Returns the statement that changes the role of a member. It fails if no owner would be left. */
+export function setRole(userId: string, role: string, now: number): Statement {
+  const sql = `UPDATE members SET role = ?, updated_at = ? WHERE user_id = ? AND removed = 0 AND (? = 'owner' OR ${ANOTHER_OWNER})`;
+  return { sql, params: [role, now, userId, role], expectChanges: 1 };
+}
+
+/** Returns the statement that removes a member. It fails if no owner would be left. */
+export function removeMember(userId: string, now: number): Statement {
+  const sql = `UPDATE members SET removed = 1, updated_at = ? WHERE user_id = ? AND removed = 0 AND ${ANOTHER_OWNER}`;
+  return { sql, params: [now, userId], expectChanges: 1 };
+}
+
+function insertion({ userId, email, role }: NewMember, now: number, clauses: string): Statement {
+  const sql = `INSERT INTO members (user_id, email, role, created_at, updated_at) SELECT ?, ?, ?, ?, ? ${clauses}`;
+  return { sql, params: [userId, email === "" ? null : email, role, now, now] };
+}
