@@ -41,9 +41,9 @@ test("the shell commands queue a turn, and report the activity of the session", 
   expect(stream).toContain("event: activity_synced");
 });
 
-test("the table of events names events of the protocol", () => {
-  const section = PAGE.text.split("## Events of a turn")[1]?.split("\n## ")[0] ?? "";
-  const named = [...section.matchAll(/`([a-z_]+[._][a-z_]+)`/g)].map(([, type]) => type);
+test("the table of events names events of the protocol", async () => {
+  const { text } = (await Page.read("docs/start/concepts.md")).section("Events of a turn");
+  const named = [...text.matchAll(/`([a-z_]+[._][a-z_]+)`/g)].map(([, type]) => type);
   const types = protocol.protocols.flatMap(({ events }) => events.map(({ type }) => type));
   expect(named.length).toBeGreaterThan(15);
   expect(types).toEqual(expect.arrayContaining(named));
