@@ -6,6 +6,7 @@ export default defineConfig({
     // The external tools are slow, especially on a busy machine.
     testTimeout: 300_000,
     hookTimeout: 300_000,
+    expect: { poll: { timeout: 100_000 } },
     pool: "forks",
     maxWorkers: 1,
   },

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { typeName } from "./schema.ts";
+import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { resolved, typeName } from "./schema.ts";
 
 /** Valid values by type, each with all optional fields. */
 export type Examples = ReadonlyMap<string, Record<string, unknown>>;
@@ -21,4 +21,11 @@ export async function readExamples(protocol: ProtocolModel): Promise<Examples> {
     return [type, JSON.parse(await readFile(fileURLToPath(path), "utf8")) as Record<string, unknown>];
   };
   return new Map(await Promise.all(sentTypes(protocol).map(read)));
+}
+
+/** Returns the required fields of the example of a body, or its first field if it requires none, so that a patch changes something. */
+export function smallestBody(protocol: ProtocolModel, body: JsonSchema, examples: Examples): Record<string, unknown> {
+  const { required = [] } = resolved(protocol, body);
+  const fields = Object.entries(examples.get(typeName(body.$ref ?? "")) ?? {});
+  return Object.fromEntries(required.length === 0 ? fields.slice(0, 1) : fields.filter(([name]) => required.includes(name)));
 }

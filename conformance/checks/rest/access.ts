@@ -2,11 +2,12 @@ import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { authenticatedOperations, callEndpoint, type PathIds, unknownIds } from "./endpoints.ts";
+import { authenticatedOperations, callEndpoint, type PathIds } from "./endpoints.ts";
 
 const FORBIDDEN = 403;
 const NOT_FOUND = 404;
 const DEVICE = "phone";
+const UNKNOWN_IDS: PathIds = {};
 
 /** Checks of authentication and permissions for every endpoint of the spec. */
 export const ACCESS_CHECKS: readonly Check[] = [
@@ -17,21 +18,20 @@ export const ACCESS_CHECKS: readonly Check[] = [
       "Every protected endpoint fails with UNAUTHENTICATED without a token and with AUTH_FAILED with a forged one; public endpoints need no token.",
     needs: {},
     async run(context) {
-      const place = unknownIds();
       for (const operation of authenticatedOperations(context)) {
-        const answer = await callEndpoint(context, operation, place, null);
+        const answer = await callEndpoint(context, operation, UNKNOWN_IDS, null);
         const expected = { status: 401, headers: { "www-authenticate": { $matches: "^Bearer" } }, body: { code: "UNAUTHENTICATED" } };
         verifyMatch(expected, answer as unknown as Json, "REST-AUTH-1");
       }
       // A signed link has its own token in its path.
       for (const operation of context.spec.gateway.operations.filter(({ authenticated, path }) => !authenticated && !path.includes("{"))) {
-        const { status } = await callEndpoint(context, operation, place, null);
+        const { status } = await callEndpoint(context, operation, UNKNOWN_IDS, null);
         verifyEqual(status, 200, "REST-AUTH-1", `${operation.path} requires a token.`);
       }
       // Stay below the limit of failed attempts per address. Requests without a token do not count.
       const some = authenticatedOperations(context).slice(0, context.limit("authenticationAttempts") - 1);
       for (const operation of some) {
-        const answer = await callEndpoint(context, operation, place, "forged");
+        const answer = await callEndpoint(context, operation, UNKNOWN_IDS, "forged");
         verifyMatch({ status: 401, body: { code: "AUTH_FAILED" } }, answer as unknown as Json, "REST-AUTH-1");
       }
     },
@@ -49,10 +49,10 @@ export const ACCESS_CHECKS: readonly Check[] = [
           const isAllowed = operation.permission === null || permissions.includes(operation.permission);
           const what = `${role}: ${operation.method} ${operation.path}`;
           if (isAllowed) {
-            // HttpCall endpoints that the role may use with unknown ids, so that they have no effect.
+            // Call endpoints that the role may use with unknown ids, so that they have no effect.
             const isHarmless = operation.method === "GET" || (operation.method !== "PUT" && operation.path.includes("{"));
             if (!isHarmless) continue;
-            const { status } = await callEndpoint(context, operation, unknownIds(), role);
+            const { status } = await callEndpoint(context, operation, UNKNOWN_IDS, role);
             verify(status !== FORBIDDEN, "REST-ROLE-1", `The call was forbidden: ${what}`, status);
             continue;
           }
@@ -74,7 +74,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
           [null, "UNAUTHENTICATED"],
           ["owner", "FORBIDDEN"],
         ] as const) {
-          const { body } = await callEndpoint(context, operation, unknownIds(), as);
+          const { body } = await callEndpoint(context, operation, UNKNOWN_IDS, as);
           verifyMatch({ body: { code } }, { body, what: `${operation.method} ${operation.path}` }, "REST-OPERATOR-1");
         }
       }
@@ -93,14 +93,14 @@ export const ACCESS_CHECKS: readonly Check[] = [
         if (operation.method === "PUT" || operation.path.startsWith("/api/v1/github/")) continue;
         const headers = { "x-request-id": "same" };
         const answers = [];
-        for (const there of [place, unknownIds()]) answers.push(await callEndpoint(context, operation, there, "stranger", headers));
+        for (const there of [place, UNKNOWN_IDS]) answers.push(await callEndpoint(context, operation, there, "stranger", headers));
         const [existing, missing] = answers.map(({ status, body }) => ({ status, body }));
         verifyEqual(missing?.status, NOT_FOUND, "REST-TENANT-1", `${operation.method} ${operation.path} found an unknown resource.`);
         verifyEqual(existing, missing, "REST-TENANT-1", `${operation.method} ${operation.path} reveals a resource of another tenant.`);
       }
       for (const operation of authenticatedOperations(context).filter(({ path, method }) => method === "GET" && !path.includes("{"))) {
         const text = JSON.stringify((await callEndpoint(context, operation, place, "stranger")).body);
-        for (const id of [place.sessionId, place.projectId, "Secret"]) {
+        for (const id of [String(place["sessionId"]), String(place["projectId"]), "Secret"]) {
           verify(!text.includes(id), "REST-TENANT-1", `${operation.path} reveals data of another tenant.`, text);
         }
       }

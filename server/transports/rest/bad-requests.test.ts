@@ -1,140 +1,19 @@
 import { randomUUID } from "node:crypto";
-import type { OperationModel } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { GATEWAY, resolved } from "../../../spec/test/gateway-model.ts";
+import { refName, resolved } from "../../../spec/test/gateway-model.ts";
+import { ENDPOINTS, type Endpoint, exampleRequest, FULL_EXAMPLES, urlOf } from "../../test/endpoints/endpoints.ts";
 import { brokenValues } from "../../test/fixtures/broken-values.ts";
 import { diskState, settle } from "../../test/fixtures/disk-state.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
-const OPERATIONS = GATEWAY.operations.filter(({ authenticated }) => authenticated);
-const keyOf = ({ resource, name }: OperationModel) => `${resource}.${name}`;
+const OPERATIONS = ENDPOINTS.filter(({ authenticated }) => authenticated);
 
-const REPOSITORY = { owner: "acme", name: "website", ref: "main" };
-
-/** A valid body for every endpoint that takes one, with every field. */
-const AUTOMATION = {
-  name: "A name",
-  agentType: "echo",
-  projectId: randomUUID(),
-  prompt: "go",
-  session: "own",
-  triggers: [{ type: "interval", seconds: 60 }],
-  webhookSecret: "a",
-  overlap: "allow",
-  catchUp: "none",
-  timeoutMinutes: 1,
-  maxCost: "1",
-  steps: [{ type: "agent", name: "work", prompt: "go" }],
-  report: "never",
-};
-
-const ROOM = {
-  name: "A name",
-  description: "A text",
-  maxSize: 2,
-  visibility: "public",
-  members: ["ada"],
-  defaultSubscriptions: ["message"],
-  syncHistoryOnJoin: 1,
-  events: [{ name: "message" }],
-  agents: [{ agentType: "echo", events: ["message"], answerEvent: "message" }],
-};
-
-const BODIES: Readonly<Record<string, Record<string, unknown>>> = {
-  "Sessions.create": { agentType: "echo", name: "A name", projectId: randomUUID(), metadata: { a: 1 }, repository: REPOSITORY },
-  "Sessions.update": { name: "A name", projectId: randomUUID(), metadata: { a: 1 } },
-  "Sessions.runTurn": { text: "go", clientTurnId: "mine", whenBusy: "queue", attachments: [{ name: "a", mimeType: "b", data: "QQ==" }] },
-  "Sessions.steer": { content: "left" },
-  "Sessions.answer": { requestId: "request", answers: { a: 1 }, optionId: "yes", dismissed: false },
-  "Sessions.rewind": { turnId: randomUUID() },
-  "Sessions.restoreFile": { path: "a", iteration: 1 },
-  "Sessions.fork": { seq: 1, name: "A name" },
-  "Files.sign": { expiresInSeconds: 60 },
-  "SessionQueue.update": { text: "go", position: 1 },
-  "SessionSettings.update": { modeId: "auto", options: { model: "large" } },
-  "Me.updatePreferences": { preferences: { theme: "dark" } },
-  "Me.writeDevice": { name: "A name", platform: "ios", pushToken: "a", capabilities: { a: 1 } },
-  "Notifications.replace": {
-    channels: { request: ["inbox"] },
-    quietHours: { from: "22:00", to: "07:00", exceptRequests: true },
-    timeZone: "UTC",
-    webhookUrl: "https://chat.example.com",
-  },
-  "Notifications.test": { channel: "inbox" },
-  "TenantSettings.update": { settings: { theme: "dark" } },
-  "Projects.create": { name: "A name", description: "A text", metadata: { a: 1 }, agentType: "echo", repository: REPOSITORY },
-  "Projects.update": { name: "A name", description: "A text", metadata: { a: 1 }, agentType: "echo", repository: REPOSITORY },
-  "Rooms.create": { id: "lobby", ...ROOM },
-  "Rooms.update": ROOM,
-  "Rooms.trigger": { event: "message", data: "a", meta: { a: 1 }, clientEventId: "mine" },
-  "ApiKeys.create": { name: "A name", permissions: ["session:read"], allowedAddresses: ["::1"], expiresAt: "2099-01-01T00:00:00.000Z" },
-  "ApiKeys.update": { name: "A name", permissions: ["session:read"], allowedAddresses: ["::1"], expiresAt: "2099-01-01T00:00:00.000Z" },
-  "ApiKeys.rotate": { overlapMinutes: 1 },
-  "Automations.create": AUTOMATION,
-  "Automations.update": AUTOMATION,
-  "Automations.preview": { triggers: AUTOMATION.triggers, count: 1 },
-  "AutomationRunSteps.decide": { approved: true, comment: "yes" },
-  "Webhooks.create": { url: "https://hooks.acme.example/", types: ["turn."], description: "A description" },
-  "Webhooks.update": { url: "https://hooks.acme.example/", types: ["turn."], description: "A description", enabled: true },
-  "Roles.write": { description: "A text", permissions: ["session:read"] },
-  "Invitations.create": { email: "ada@example.com", role: "viewer", expiresInHours: 1 },
-  "Invitations.accept": { token: "a" },
-  "Github.createIssue": { title: "A title", body: "A text" },
-  "Github.comment": { body: "A text" },
-  "Github.createPullRequest": { title: "A title", body: "A text", head: "a", base: "b", draft: true },
-  "Checkouts.createPullRequest": { title: "A title", body: "A text", base: "b", draft: true },
-  "Integrations.write": { token: "a", url: "https://github.acme.example/api/v3" },
-  "Billing.grant": { amount: "5", note: "A text" },
-  "Billing.writeBudget": { tenant: { day: { soft: "1", hard: "2" } } },
-  "SignInProviders.write": { company: "Acme", issuer: "https://login.acme.example", clientId: "a", clientSecret: "b", role: "viewer" },
-  "Credentials.write": { value: "a" },
-  "Credentials.rotate": { allTenants: false },
-  "Tenants.create": { id: "globex", name: "Globex", note: "A text" },
-  "Tenants.update": { name: "Globex", note: "A text" },
-  "Tenants.purge": { name: "Globex" },
-  "Flags.write": { flags: [{ name: "a", percentage: 1, description: "A text", onFor: ["acme"], offFor: ["globex"] }] },
-  "Exports.create": { what: "session", sessionId: randomUUID() },
-  "Imports.create": { fileId: randomUUID(), dryRun: true, copyExisting: true, agentType: "echo" },
-  "Jobs.retryAll": { type: "test.run" },
-  "Skills.enable": { projectId: randomUUID(), sessionId: randomUUID() },
-  "Skills.disable": { projectId: randomUUID() },
-  "Skills.reset": { sessionId: randomUUID() },
-};
-
-function urlOf({ path }: OperationModel, sessionId: string, query = ""): string {
-  const places = { sessionId, turnId: randomUUID(), projectId: randomUUID(), deviceId: "phone", iteration: "1", hash: "0".repeat(64) };
-  const others = {
-    apiKeyId: "k3v9x2pa",
-    name: "support",
-    roomId: "lobby",
-    userId: "ada",
-    invitationId: randomUUID(),
-    integration: "nothing",
-    fileId: randomUUID(),
-    skillId: randomUUID(),
-    jobId: randomUUID(),
-    exportId: randomUUID(),
-    importId: randomUUID(),
-    automationId: randomUUID(),
-    runId: randomUUID(),
-    step: "work",
-    tenantId: "globex",
-    webhookId: randomUUID(),
-    gatewayId: randomUUID(),
-    deliveryId: randomUUID(),
-    itemId: randomUUID(),
-  };
-  const atGithub = { owner: "acme", repository: "website", number: "1" };
-  return (
-    Object.entries({ ...places, ...others, ...atGithub }).reduce((url, [name, value]) => url.replace(`{${name}}`, value), path) + query
-  );
-}
-
-/** Required query parameters, without the one under test. */
-function needed({ parameters }: OperationModel, except: string): string {
-  const required = parameters.filter(({ in: place, required, wireName }) => place === "query" && required && wireName !== except);
-  return required.map(({ wireName }) => `&${wireName}=a`).join("");
+/** Returns the URL of an endpoint with `query` in place of one of its parameters. */
+function urlWith(endpoint: Endpoint, parameter: string, query: string): string {
+  const request = exampleRequest(endpoint);
+  const { [parameter]: _replaced, ...others } = request.query ?? {};
+  return `${urlOf({ ...request, query: {} })}${query}&${new URLSearchParams(others)}`;
 }
 
 async function refusal(gateway: TestGateway, method: string, url: string, options: Parameters<TestGateway["request"]>[2] = {}) {
@@ -150,8 +29,6 @@ async function refusal(gateway: TestGateway, method: string, url: string, option
 
 test("a query parameter that breaks a rule, or comes twice, is 400 and named", async () => {
   const gateway = await startTestGateway();
-  const client = await gateway.connect();
-  const sessionId = await client.createSession();
   let tried = 0;
   for (const operation of OPERATIONS) {
     for (const { wireName, in: place, schema } of operation.parameters) {
@@ -169,15 +46,11 @@ test("a query parameter that breaks a rule, or comes twice, is 400 and named", a
       if (isEnum) wrong.push("non sense", "../x");
       if (pattern !== undefined) wrong.push(...["non sense", "../x"].filter((text) => !new RegExp(pattern).test(text)));
       const queries = wrong.map((value) => `?${wireName}=${encodeURIComponent(value)}`);
-      for (const query of [...queries, `?${wireName}=1&${wireName}=1`, `?${wireName}[]=1&${wireName}[]=2`.replaceAll("[]", "")]) {
+      for (const query of [...queries, `?${wireName}=1&${wireName}=1`, `?${wireName}=1&${wireName}=2`]) {
         tried++;
-        const { status, code, paths } = await refusal(
-          gateway,
-          operation.method,
-          urlOf(operation, sessionId, query + needed(operation, wireName)),
-        );
-        expect({ status, code }, `${keyOf(operation)} ${query}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
-        expect(paths, `${keyOf(operation)} ${query}`).toContain(`/query/${wireName}`);
+        const { status, code, paths } = await refusal(gateway, operation.method, urlWith(operation, wireName, query));
+        expect({ status, code }, `${operation.key} ${query}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
+        expect(paths, `${operation.key} ${query}`).toContain(`/query/${wireName}`);
       }
     }
   }
@@ -186,12 +59,10 @@ test("a query parameter that breaks a rule, or comes twice, is 400 and named", a
 
 test("a required query parameter that is missing is 400 and named; one that nobody knows is passed over", async () => {
   const gateway = await startTestGateway();
-  const client = await gateway.connect();
-  const sessionId = await client.createSession();
   for (const operation of OPERATIONS) {
     for (const { wireName, in: place, required } of operation.parameters) {
       if (place !== "query" || !required) continue;
-      expect(await refusal(gateway, operation.method, urlOf(operation, sessionId, "?x=1"))).toMatchObject({
+      expect(await refusal(gateway, operation.method, urlWith(operation, wireName, "?x=1"))).toMatchObject({
         status: 400,
         paths: [`/query/${wireName}`],
       });
@@ -229,15 +100,13 @@ test("a body that breaks a rule is 400 and names the field, and nothing changes"
   const sessionId = await client.createSession();
   await settle(client);
   const before = diskState(gateway.dataDir);
-  const taking = OPERATIONS.filter(({ body }) => body !== null);
-  expect(taking.map(keyOf).sort()).toEqual(Object.keys(BODIES).sort());
-  for (const operation of taking) {
-    for (const { name, pointer, value } of brokenValues(operation.body ?? {}, BODIES[keyOf(operation)])) {
-      const { status, code, paths } = await refusal(gateway, operation.method, urlOf(operation, sessionId), {
-        body: JSON.stringify(value),
-      });
-      expect({ status, code }, `${keyOf(operation)} ${pointer} ${name}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
-      expect(paths, `${keyOf(operation)} ${pointer} ${name}`).toContain(`/body${pointer}`);
+  for (const operation of OPERATIONS) {
+    if (operation.body === null) continue;
+    const url = urlOf(exampleRequest(operation, { sessionId }));
+    for (const { name, pointer, value } of brokenValues(operation.body, FULL_EXAMPLES.get(refName(operation.body.$ref ?? "")))) {
+      const { status, code, paths } = await refusal(gateway, operation.method, url, { body: JSON.stringify(value) });
+      expect({ status, code }, `${operation.key} ${pointer} ${name}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
+      expect(paths, `${operation.key} ${pointer} ${name}`).toContain(`/body${pointer}`);
     }
   }
   await settle(client);

@@ -1,0 +1,6 @@
+import type { Fixture } from "../../test/endpoints/fixture.ts";
+
+export default {
+  hasGlobalIds: true,
+  requests: { "Agents.check": () => ({ path: { agentType: "echo" } }) },
+} satisfies Fixture;

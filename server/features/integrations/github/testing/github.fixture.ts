@@ -1,0 +1,38 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
+import type { Fixture } from "../../../../test/endpoints/fixture.ts";
+import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import { GITHUB_TOKEN, MockGithub } from "../../../../test/fixtures/mock-github.ts";
+
+const REPOSITORY = { owner: "acme", name: "website" };
+
+async function connection() {
+  const github = await MockGithub.start();
+  await github.addRepository(REPOSITORY.owner, REPOSITORY.name);
+  return { path: { integration: "github" }, body: { token: GITHUB_TOKEN, url: github.apiUrl } };
+}
+
+/** A repository with an issue. */
+async function repository(tenant: TestTenant) {
+  await tenant.call("Integrations.write");
+  const path = { owner: REPOSITORY.owner, repository: REPOSITORY.name };
+  const { number } = await tenant.call("Github.createIssue", { path });
+  return { path: { ...path, number: String(number) } };
+}
+
+/** A session with a commit in its clone of the repository. */
+export async function checkout(tenant: TestTenant) {
+  await tenant.call("Integrations.write");
+  const { sessionId, workspace, end } = await startTurn(tenant, { repository: REPOSITORY });
+  const author = ["-c", "user.name=Ada", "-c", "user.email=ada@example.com"];
+  await promisify(execFile)("git", [...author, "commit", "--allow-empty", "-m", "Change"], { cwd: workspace });
+  await end();
+  return { path: { sessionId } };
+}
+
+export default {
+  config: { integrationNetworks: ["127.0.0.1"] },
+  hasGlobalIds: true,
+  requests: { "Integrations.write": connection, Integrations: () => ({}), Github: repository },
+} satisfies Fixture;

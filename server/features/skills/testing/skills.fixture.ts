@@ -1,0 +1,17 @@
+import { type Fixture, uniqueName } from "../../../test/endpoints/fixture.ts";
+
+function form(name: string): FormData {
+  const body = new FormData();
+  body.append("file", new Blob([`---\nname: ${name}\ndescription: ${uniqueName()}\n---\n`]), "SKILL.md");
+  return body;
+}
+
+export default {
+  requests: {
+    "Skills.create": () => ({ body: form(uniqueName()) }),
+    "Skills.replace": async (tenant) => {
+      const { id, name } = await tenant.call("Skills.create");
+      return { path: { skillId: id }, body: form(name) };
+    },
+  },
+} satisfies Fixture;

@@ -1,0 +1,87 @@
+import { createHash } from "node:crypto";
+import { mkdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import { type Fixture, uniqueName } from "../../test/endpoints/fixture.ts";
+import type { TestTenant } from "../../test/endpoints/test-tenant.ts";
+
+const FILE = "notes.txt";
+const CONTENT = "one";
+
+/** Starts a turn of a scripted agent in a new session. @param fields of the session */
+export async function startTurn(tenant: TestTenant, fields: Record<string, unknown> = {}) {
+  const client = await tenant.gateway.connect(tenant.token);
+  const sessionId = await client.createSession("scripted", fields);
+  await client.join(sessionId);
+  const text = uniqueName();
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text }, "ack");
+  let turn = await tenant.agents.next();
+  // Skip the turns that other requests have started.
+  while (turn.input.text !== text) turn = await tenant.agents.next();
+  tenant.agents.context?.settingsChanged(scriptedSettings());
+  const workspace = join(tenant.gateway.dataDir, "sessions", sessionId, "workspace");
+  const end = async () => {
+    turn.complete();
+    await client.turnEnd(turnId);
+  };
+  return { client, sessionId, turnId, turn, workspace, end };
+}
+
+async function running(tenant: TestTenant) {
+  return { path: { sessionId: (await startTurn(tenant)).sessionId } };
+}
+
+async function asking(tenant: TestTenant) {
+  const { client, sessionId, turn } = await startTurn(tenant);
+  void turn.output.requestPermission({ title: "May I?", options: [{ optionId: "yes", name: "Yes", kind: "allow_once" }] });
+  const { requestId } = await client.next("permission_requested");
+  return { path: { sessionId }, body: { requestId, optionId: "yes" } };
+}
+
+async function queued(tenant: TestTenant) {
+  const { path } = await running(tenant);
+  const { turnId } = await tenant.call("Sessions.runTurn", { path, body: { whenBusy: "queue" } });
+  return { path: { ...path, turnId } };
+}
+
+/** A session whose only turn has written a file. */
+async function written(tenant: TestTenant) {
+  const { sessionId, turnId, workspace, end } = await startTurn(tenant);
+  await mkdir(workspace, { recursive: true });
+  await writeFile(join(workspace, FILE), CONTENT);
+  await end();
+  return { path: { sessionId, turnId, iteration: "1", hash: createHash("sha256").update(CONTENT).digest("hex") }, query: { path: FILE } };
+}
+
+async function ended(tenant: TestTenant) {
+  return { path: (await written(tenant)).path };
+}
+
+async function rewindable(tenant: TestTenant) {
+  const { path } = await ended(tenant);
+  return { path, body: { turnId: path.turnId } };
+}
+
+async function restorable(tenant: TestTenant) {
+  return { ...(await written(tenant)), body: { path: FILE, iteration: 1 } };
+}
+
+export default {
+  requests: {
+    "Sessions.create": () => ({ body: { agentType: "echo" } }),
+    "Sessions.messages": ended,
+    "Sessions.events": ended,
+    "Sessions.export": ended,
+    "Sessions.stop": running,
+    "Sessions.steer": running,
+    "Sessions.answer": asking,
+    "Sessions.rewind": rewindable,
+    "Sessions.restoreFile": restorable,
+    "Sessions.fork": async (tenant) => ({ ...(await ended(tenant)), body: { seq: undefined } }),
+    SessionQueue: queued,
+    "SessionSettings.update": async (tenant) => ({ ...(await running(tenant)), body: { modeId: "auto" } }),
+    SessionFiles: written,
+    "SessionFiles.list": ended,
+    Activity: running,
+  },
+} satisfies Fixture;

@@ -1,0 +1,32 @@
+import { randomBytes } from "node:crypto";
+import type { Config } from "../../core/config/environment.ts";
+import type { TestTenant } from "./test-tenant.ts";
+
+/** Parts of a request, by their names on the wire. */
+export interface RequestValues {
+  readonly path?: Readonly<Record<string, string>>;
+  readonly query?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Fields of a JSON body, of which undefined ones are left out; or a form, or bytes. */
+  readonly body?: Readonly<Record<string, unknown>> | FormData | Blob;
+}
+
+/** Creates the state that a request needs to succeed. Returns the values that differ from the example of the spec. */
+export type Prepare = (tenant: TestTenant) => RequestValues | Promise<RequestValues>;
+
+/** Default export of a file `server/…/testing/NAME.fixture.ts`. A resource needs one only if the examples of the spec do not suffice. */
+export interface Fixture {
+  /** By endpoint (`Sessions.steer`), by resource for its other endpoints (`Sessions`), or by message (`stop_turn`). */
+  readonly requests: Readonly<Record<string, Prepare>>;
+  /** Settings of the gateway that all endpoints share. */
+  readonly config?: Partial<Config>;
+  /** Settings of a gateway that is started for each of `requests`, because they would disturb the shared one. */
+  readonly privateGateway?: Partial<Config>;
+  /** True if the IDs in the paths of `requests` mean the same to all tenants, as the names of agents do. */
+  readonly hasGlobalIds?: true;
+}
+
+/** Returns a random word of eight letters and digits. */
+export function uniqueName(): string {
+  return `n${randomBytes(4).toString("hex").slice(1)}`;
+}
