@@ -5,7 +5,7 @@ import { StorageError, toStorageError } from "../../../packages/event-log/storag
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { OpenDatabase } from "./open-database.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
-import { ROOMS_MIGRATIONS } from "./tables/rooms.ts";
+import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
 
 /* Creates, opens and migrates the files of databases. */
 

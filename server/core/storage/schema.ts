@@ -1,13 +1,13 @@
-import { AUTOMATION_TABLES } from "./tables/automations.ts";
-import { JOB_TABLES } from "./tables/jobs.ts";
-import { LOOKUP_TABLES } from "./tables/lookups.ts";
-import { NOTIFICATION_TABLES } from "./tables/notifications.ts";
-import { ROOM_AGENT_TABLES } from "./tables/room-agents.ts";
-import { TENANT_TABLES } from "./tables/tenants.ts";
-import { TRANSFER_TABLES } from "./tables/transfers.ts";
-import { UNCHARGED_TURN_TABLES } from "./tables/uncharged-turns.ts";
-import { UPLOAD_TABLES } from "./tables/uploads.ts";
-import { WEBHOOK_TABLES } from "./tables/webhooks.ts";
+import { AUTOMATION_TABLES } from "../../features/automations/automations-migration.ts";
+import { JOB_TABLES } from "../jobs/jobs-migration.ts";
+import { LOOKUP_TABLES } from "./lookups-migration.ts";
+import { NOTIFICATION_TABLES } from "../../features/notifications/notifications-migration.ts";
+import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migration.ts";
+import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
+import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
+import { UNCHARGED_TURN_TABLES } from "../../billing/uncharged-turns-migration.ts";
+import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
+import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
 
 /**
  * Migrations of all kinds of databases. `PRAGMA user_version` is the number of migrations applied to a database; opening it applies
