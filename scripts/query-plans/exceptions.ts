@@ -79,11 +79,11 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Searches for a text, or by similarity, which no index can do.",
-    statements: [
-      "server/features/audit/: contains_words",
-      "server/features/search/index/vectors.ts: WITH candidates",
-      "server/sessions/session-list.ts: contains_words",
-    ],
+    statements: ["server/features/search/index/vectors.ts: WITH candidates", "server/sessions/session-list.ts: contains_words"],
+  },
+  {
+    reason: "Modules name the tables at run time. A key rotation reads all secrets of a tenant.",
+    statements: ["server/features/credentials/sealed-column.ts"],
   },
   {
     reason: "Reads one turn, or the turns of one page.",

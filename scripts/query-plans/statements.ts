@@ -16,7 +16,7 @@ export interface SourceStatement {
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const KEYWORD = /\b(SELECT|INSERT|UPDATE|DELETE|WHERE|JOIN|ORDER BY|LIMIT|RETURNING)\b/;
 /** Files that define tables. Their triggers are checked with the statements that fire them. */
-const SCHEMA = /\/tables\/|\/provider\/store\/\w+-tables\.ts$/;
+const SCHEMA = /\/tables\/|-(migration|schema)\.ts$|\/provider\/store\/\w+-tables\.ts$/;
 /** Texts that are compared with statements, and never run. */
 const LEGACY = "server/cluster/changes/legacy-statements.ts";
 const STATEMENT = /^(SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH) /;

@@ -55,14 +55,12 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   await core.cluster?.start(parts.directory, core.gate);
   await transports.open();
   const deleteUnusedInstances = () =>
-    core.podium?.records.open().catch((error: unknown) => core.observer.warn("", "", "deleting unused instances on Podium failed", error));
+    core.podium?.records.open().catch((error: unknown) => core.warn("", "", "deleting unused instances on Podium failed", error));
   void deleteUnusedInstances();
   core.gateways.onGone(deleteUnusedInstances);
   const { identity = null, platform, unlessFenced } = core;
-  const notice =
-    identity === null
-      ? null
-      : await (await import("../identity/builtin/start-accounts.ts")).startAccounts(identity, modules.contextOf("accounts"), people, parts);
+  const accounts = identity && (await import("../identity/builtin/start-accounts.ts"));
+  const notice = identity && accounts && (await accounts.startAccounts(identity, modules.contextOf("accounts"), people, parts));
   const sweep = async () => {
     const tenantIds = await parts.directory.tenants();
     for (const module of all) await module.sweep?.(tenantIds);
@@ -70,10 +68,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
   // For commands on the same host.
   writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
-    core.observer.warn("", "", "storing a fact failed", error);
+    core.warn("", "", "storing a fact failed", error);
   });
   const logged = (work: Promise<void>) => {
-    work.catch((error: unknown) => core.observer.warn("", "", "a task in the background failed", error));
+    work.catch((error: unknown) => core.warn("", "", "a task in the background failed", error));
   };
   const opening = parts.directory
     .openAll()

@@ -14,11 +14,11 @@ import { TenantGate } from "../core/platform/tenant-gate.ts";
 import { EncryptionKeys } from "../core/security/encryption-keys.ts";
 import { SealedSecrets } from "../core/security/sealed-secrets.ts";
 import { Storage } from "../core/storage/storage.ts";
+import type { FaultListener } from "../core/storage/thread-client.ts";
 import { ALONE } from "../core/util/gateways.ts";
 import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
-import { createObserver, type Observer } from "./observer.ts";
 
 /** Settings and tools that are supplied by the process, or by a test. */
 export interface CoreOptions {
@@ -44,7 +44,6 @@ export interface CoreOptions {
 
 /** Dependencies that every part of the gateway is built from. */
 export interface Core extends CoreOptions, Omit<ModuleContext, keyof CoreOptions | "modules"> {
-  observer: Observer;
   cluster: Cluster | null;
 }
 
@@ -55,8 +54,7 @@ export interface Core extends CoreOptions, Omit<ModuleContext, keyof CoreOptions
  */
 export async function openCore(options: CoreOptions): Promise<Core> {
   const { cluster = null, config, log } = options;
-  const observer = createObserver(options);
-  const storage = cluster?.storage ?? (await openStorage(options, observer));
+  const storage = cluster?.storage ?? (await openStorage(options));
   const gate = new TenantGate();
   // Tenants keep working if `platform.db` is damaged.
   await loadClosedTenants(storage, gate).catch((error: unknown) => {
@@ -65,7 +63,6 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys);
   return {
     ...options,
-    observer,
     storage,
     platform: new GatewayDatabase(storage),
     gate,
@@ -73,20 +70,32 @@ export async function openCore(options: CoreOptions): Promise<Core> {
     gateways: cluster ?? ALONE,
     encryptionKeys,
     secrets: new SealedSecrets(encryptionKeys),
-    warn: observer.warn,
-    onFault: observer.fault,
+    warn: (tenantId, sessionId, message, error) => log.warn({ tenantId, sessionId, error }, message),
+    onFault: faultLogger(log),
     unlessFenced: (committing) => (cluster ? Promise.race([committing, cluster.fence.closed]) : committing),
   };
 }
 
-async function openStorage({ config, log }: CoreOptions, observer: Observer): Promise<Storage> {
+async function openStorage({ config, log }: CoreOptions): Promise<Storage> {
   await mkdir(config.dataDir, { recursive: true });
   const { storage, unreadableBytes } = await Storage.open({
     root: config.dataDir,
     openDatabases: LIMITS.openDatabases,
-    onFault: observer.fault,
+    onFault: faultLogger(log),
   });
   // Either a commit that was never acknowledged, or damage.
   if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the write-ahead log");
   return storage;
+}
+
+/** Joins the cluster of `DATABASE_URL`. Returns null without it, and loads none of its code. */
+export async function joinCluster({ config, version, log }: Pick<CoreOptions, "config" | "version" | "log">): Promise<Cluster | null> {
+  if (config.cluster === null) return null;
+  const { openCluster } = await import("../cluster/open-cluster.ts");
+  return openCluster({ config: config.cluster, dataDir: config.dataDir, version, log, onFault: faultLogger(log) });
+}
+
+function faultLogger(log: Logger): FaultListener {
+  return ({ sessionId, tenantId, error }) =>
+    log.error({ sessionId, tenantId, failure: error.failure, reason: error.message }, "storage operation failed");
 }

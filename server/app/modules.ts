@@ -24,10 +24,11 @@ import { peopleModule } from "../identity/people/people-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
+import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { ClientCall } from "../transports/websocket/client-call.ts";
 import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
-import { healthModule } from "./health-operations.ts";
+import { healthModule } from "./health-module.ts";
 
 /** The modules of a gateway, with the services that the process and the transports use. */
 export type Modules = Awaited<ReturnType<typeof createModules>>;
@@ -56,24 +57,20 @@ export async function createModules(core: Core, port: number, connections: () =>
   const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
   const people = use("people", peopleModule, parts, verifier, identity);
   const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, warn }), shared?.configStore ?? null);
+  const changeRepository: SessionsService["changeRepository"] = (...change) => sessions.sessions.changeRepository(...change);
   // Before skills and credentials, whose provisions add to the files of the repository.
-  const integrations = use(
-    "integrations",
-    integrationsModule,
-    parts,
-    (...change): Promise<void> => sessions.sessions.changeRepository(...change),
-  );
+  const integrations = use("integrations", integrationsModule, parts, changeRepository);
   const skills = use("skills", skillsModule, parts, settings);
   const credentials = use("credentials", credentialsModule, parts, people, settings);
-  const sessions = use("sessions", sessionsModule, parts, { ...people, ...settings, ...integrations, ...credentials });
+  const sessions = use("sessions", sessionsModule, parts, { people, settings, integrations, credentials: credentials.store });
   const audit = use("audit", auditModule, sessions, settings);
   const notifications = use("notifications", notificationsModule, sessions, people, settings);
   const automations = use("automations", automationsModule, sessions, people, settings);
-  const rooms = use("rooms", roomsModule, sessions, people, settings, { ...automations, predefined, shared: shared?.rooms ?? null });
+  const rooms = use("rooms", roomsModule, sessions, people, settings, automations, { predefined, shared: shared?.rooms ?? null });
   const tenants = use("tenants", tenantsModule, parts, people, jobs, { identity, cluster });
   const gateways = use("gateways", gatewaysModule, parts, jobs, { port, inCluster: shared?.gateway ?? null });
 
-  // All modules, in the order in which their hooks run.
+  // All modules, in the order in which their hooks run. Add a new one after "webhooks".
   const all = [
     people,
     sessions,
@@ -91,12 +88,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.
     use("files", uploadsModule, parts.uploads, people.permissionsOf),
-    use("imports", transfersModule, parts, people, settings, {
-      ...automations,
-      ...rooms,
-      ...skills,
-      sharedStore: shared?.sessionStore ?? null,
-    }),
+    use("imports", transfersModule, parts, people, settings, automations, rooms, skills, shared?.sessionStore ?? null),
     settings,
     tenants,
     gateways,
@@ -105,7 +97,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   modules.push(...all);
   for (const job of modules.flatMap((module) => module.jobs ?? [])) jobs.runner.defineJob(job);
   for (const reader of modules.flatMap((module) => module.readers ?? [])) jobs.journalReaders.defineReader(reader);
-  // The compiler names a group of the spec that no module serves here.
+  // If no module serves a group of the spec, the compiler names it here.
   const operations: Operations<SessionCall> = merge(all, "operations");
   const messages: Omit<Handlers<ClientCall>, "connection"> = merge(all, "messages");
 

@@ -14,8 +14,8 @@ import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import { devVerifier, type TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { type App, startApp } from "./app.ts";
 import { type Bootstrap, EXIT_FAILURE, orExit } from "./bootstrap.ts";
+import { joinCluster } from "./core.ts";
 import { recordProcess } from "./gateway-process.ts";
-import { joinCluster } from "./join-cluster.ts";
 
 /** Time before the end of `shutdownTime` at which the process exits even if the shutdown is not complete, in ms. */
 const SHUTDOWN_MARGIN_MS = 500;
@@ -40,7 +40,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     log.fatal({ error }, "startup failed");
     process.exit(EXIT_FAILURE);
   };
-  const cluster = await joinCluster({ config, version, log, metrics, tracing }).catch(startupFailed);
+  const cluster = await joinCluster({ config, version, log }).catch(startupFailed);
   cluster?.onFenced((reason, error) => {
     log.fatal({ reason, error }, "left the cluster");
     // After the other listeners, which end the agents.

@@ -12,7 +12,7 @@ import type { HttpListener } from "../transports/http/http-listener.ts";
 import { OriginPolicy } from "../transports/http/origin-policy.ts";
 import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
-import { MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
+import { type MessageOutcome, MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
 import { createHttpServer } from "../transports/rest/http-server.ts";
 import { Idempotency } from "../transports/rest/idempotency.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
@@ -44,7 +44,7 @@ export interface Transports {
 }
 
 export async function createTransports(core: Core, modules: Modules, listener: HttpListener): Promise<Transports> {
-  const { config, version, tracing, metrics, log, now, storage, observer, cluster } = core;
+  const { config, version, tracing, metrics, log, now, storage, warn, cluster } = core;
   const { broadcaster, directory, list, activity, owners, history, sessions, streams } = modules.sessions;
   const { access, authenticator, members } = modules.people;
   const { configuration, configStore } = modules.settings;
@@ -58,6 +58,10 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const proxies = new ReverseProxies(config);
   const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, log });
   const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
+  const onMessage = ({ type, outcome, durationMs }: MessageOutcome) => {
+    metrics.messages.inc({ type, outcome });
+    metrics.messageDuration.observe({ type }, durationMs / 1000);
+  };
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../transports/acp/acp-gateway.ts");
     return new AcpGateway({
@@ -77,7 +81,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       devMode,
       log,
       now,
-      onOutcome: observer.message,
+      onOutcome: onMessage,
       denials,
     });
   };
@@ -86,7 +90,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, now });
   const handlers = { ...modules.messages, connection };
-  const messages = { handlers, sessions: directory, tracing, log, onOutcome: observer.message, denials };
+  const messages = { handlers, sessions: directory, tracing, log, onOutcome: onMessage, denials };
   const pipeline = new OperationPipeline({
     operations: modules.operations,
     authenticator,
@@ -94,7 +98,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     sessions: directory,
     lifecycle,
     gate: core.gate,
-    idempotency: new Idempotency(storage, core.gateways, now, observer.warn),
+    idempotency: new Idempotency(storage, core.gateways, now, warn),
     denials,
     receiveFiles: (form, contentType, operation) =>
       receiveForm(storage.layout, form, contentType, operation.startsWith("Skills.") ? SKILL_FORM : undefined),
@@ -145,7 +149,10 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     log,
     webSockets: [sockets, acpSockets],
     socketIo,
-    onOutcome: observer.request,
+    onOutcome: ({ operation, status, durationMs }) => {
+      metrics.requests.inc({ operation, status });
+      metrics.requestDuration.observe({ operation }, durationMs / 1000);
+    },
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];
   return {

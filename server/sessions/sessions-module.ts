@@ -27,22 +27,25 @@ export interface Sessions extends SessionParts {
   readonly background: BackgroundSessions;
 }
 
-/** Dependencies of sessions on higher layers. */
-export interface SessionsModuleOptions extends Pick<SessionsServiceOptions, "repositories" | "defaultsOf"> {
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+/** The services that sessions need from modules of higher layers. */
+export interface SessionsModuleOptions {
+  readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null> };
+  readonly settings: Pick<SessionsServiceOptions, "defaultsOf"> & {
+    readonly configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
+  };
+  readonly integrations: Pick<SessionsServiceOptions, "repositories">;
   readonly credentials: {
     find(tenantId: string, name: string): Promise<string | null>;
     /** Resolves with null if the tenant has no such credential. */
     read(tenantId: string, name: string): Promise<object | null>;
   };
-  readonly configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule(
   { storage, log, warn, now }: ModuleContext,
   parts: SessionParts,
-  { repositories, defaultsOf, memberOf, credentials, configuration }: SessionsModuleOptions,
+  { people, settings, integrations, credentials }: SessionsModuleOptions,
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
@@ -55,11 +58,11 @@ export function sessionsModule(
     activity,
     titleFor: (tenantId, agentType, turn, signal) =>
       catalogue.titleFor(agentType, turn, (name) => credentials.find(tenantId, name), signal),
-    repositories,
-    defaultsOf,
+    repositories: integrations.repositories,
+    defaultsOf: settings.defaultsOf,
     releaseCredits: (tenantId, sessionId) => credits.releaseSession(tenantId, sessionId),
     onDeleted: (tenantId, sessionId) => {
-      void configuration.forgetSession(tenantId, sessionId);
+      void settings.configuration.forgetSession(tenantId, sessionId);
       podium?.records.releaseSession(sessionId).catch((error: unknown) => {
         warn(tenantId, sessionId, "deleting the instance of a session on Podium failed", error);
       });
@@ -80,7 +83,7 @@ export function sessionsModule(
     turns,
     history,
     streams,
-    background: backgroundSessions({ owners, turns, broadcaster, memberOf, log }),
+    background: backgroundSessions({ owners, turns, broadcaster, memberOf: people.memberOf, log }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
       activity: new ActivityOperations({ feed: activity, streams }),

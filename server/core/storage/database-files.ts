@@ -4,8 +4,8 @@ import Database from "better-sqlite3";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { OpenDatabase } from "./open-database.ts";
-import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
 import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
+import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
 
 /* Creates, opens and migrates the files of databases. */
 

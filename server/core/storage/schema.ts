@@ -1,17 +1,17 @@
+import { UNCHARGED_TURN_TABLES } from "../../billing/uncharged-turns-migration.ts";
 import { AUTOMATION_TABLES } from "../../features/automations/automations-migration.ts";
-import { JOB_TABLES } from "../jobs/jobs-migration.ts";
-import { LOOKUP_TABLES } from "./lookups-migration.ts";
+import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "../../features/notifications/notifications-migration.ts";
 import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
-import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
-import { UNCHARGED_TURN_TABLES } from "../../billing/uncharged-turns-migration.ts";
-import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
 import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
+import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
+import { JOB_TABLES } from "../jobs/jobs-migration.ts";
+import { LOOKUP_TABLES } from "./lookups-migration.ts";
 
 /**
  * Migrations of all kinds of databases. `PRAGMA user_version` is the number of migrations applied to a database; opening it applies
- * the rest. Never change a released migration.
+ * the rest. Append a new migration to its list, from a file `*-migration.ts` in the folder of its feature. Never change a released one.
  */
 
 /** `data/platform.db` */

@@ -24,7 +24,7 @@ export function credentialsModule(
   };
   const rotation = new KeyRotation(secrets, [credentials.sealedRecords, inColumns]);
   return {
-    credentials,
+    store: credentials,
     operations: {
       credentials: new CredentialsOperations({
         credentials,
@@ -32,5 +32,5 @@ export function credentialsModule(
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
     },
-  } satisfies Module & { credentials: Credentials };
+  } satisfies Module & { store: Credentials };
 }

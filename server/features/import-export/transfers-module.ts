@@ -11,20 +11,16 @@ import { TransferJobs } from "./transfer-jobs.ts";
 import type { TransferServices } from "./transfer-services.ts";
 import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts";
 
-export interface TransfersModuleOptions {
-  readonly automations: Automations;
-  readonly rooms: RoomDirectory;
-  readonly skills: SkillsService;
-  /** Loads the store of the cluster's sessions; null without a cluster. */
-  readonly sharedStore: (() => Promise<SessionStore>) | null;
-}
-
+/** @param sharedStore loads the store of the cluster's sessions; null without a cluster */
 export function transfersModule(
   { storage, gateways, now }: ModuleContext,
   { uploads, directory, broadcaster, catalogue }: SessionParts,
   { members, roles }: People,
   { configStore }: Settings,
-  { automations, rooms, skills, sharedStore }: TransfersModuleOptions,
+  { automations }: { automations: Automations },
+  { rooms }: { rooms: RoomDirectory },
+  { skills }: { skills: SkillsService },
+  sharedStore: (() => Promise<SessionStore>) | null,
 ) {
   const services: TransferServices = {
     storage,

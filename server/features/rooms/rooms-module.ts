@@ -13,7 +13,6 @@ import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
 
 export interface RoomsModuleOptions {
-  readonly agentTurns: AgentTurns;
   /** Content of `ROOMS_FILE`. */
   readonly predefined: RoomsFile;
   /** Null without a cluster. */
@@ -25,7 +24,8 @@ export function roomsModule(
   { eventLog, roomBroadcaster, owners, streams, catalogue }: Sessions,
   { members, access }: People,
   { configStore }: Settings,
-  { agentTurns, predefined, shared }: RoomsModuleOptions,
+  { agentTurns }: { agentTurns: AgentTurns },
+  { predefined, shared }: RoomsModuleOptions,
 ) {
   const rooms = new RoomDirectory({
     storage,
