@@ -3,20 +3,24 @@ import { randomInt } from "node:crypto";
 
 /*
  * Runs in full, and with new seeds, the checks of which `.ci/run` runs a sample: `npm run verify:release [-- SEED]`. Takes about
- * an hour.
+ * two hours.
  */
 
 const seed = Number(process.argv[2] ?? randomInt(10_000, 1_000_000_000));
 const SCRIPTS = [
+  ["test"],
+  ["test:e2e"],
+  ["test:long"],
+  ["test:conformance"],
+  ["test:browser"],
+  ["test:cluster"],
+  ["test", "--prefix", "conformance/documents"],
   ["conformance:all"],
-  ["conformance:mutants"],
   ["verify:agents"],
   ["simulate", "--", "--from", String(seed), "--seeds", "4000"],
   ["simulate:cluster", "--", "--seed", String(seed), "--seeds", "10000"],
   ["conformance:cluster"],
-  ["test:cluster", "--", "cluster/faults"],
   ["concordance:chaos", "--", "--seconds", "300", "--seed", String(seed)],
-  ["test:long", "--", "server/core/jobs/kills", "server/test/mixed-load", "server/test/crash", "concordance/differential"],
 ];
 
 const failed = SCRIPTS.filter((script) => {
@@ -24,7 +28,7 @@ const failed = SCRIPTS.filter((script) => {
   return (
     spawnSync("npm", ["run", "--silent", ...script], {
       stdio: "inherit",
-      env: { ...process.env, KILLS: "50", ROUNDS: "10", SEQUENCES: "200", SEED: String(seed) },
+      env: { ...process.env, FULL: "1", SEED: String(seed) },
     }).status !== 0
   );
 });

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import type { FaultName } from "./faults/faults.ts";
 import { describe } from "./report.ts";
@@ -12,7 +13,8 @@ const FAULTS: readonly FaultName[] = [
   ...(["old_folder", "wrong_address", "moved"] as const),
   ...(process.platform === "linux" ? (["full_disk"] as const) : []),
 ];
-const SECONDS = 20;
+const sample = useSample();
+const SECONDS = sample.size(10, 60);
 const PATIENCE_MS = 300_000;
 
 test("under crashes, suspensions, partitions, full disks and wrong clocks, no acknowledged write is lost and every watcher receives all changes", {
@@ -23,7 +25,7 @@ test("under crashes, suspensions, partitions, full disks and wrong clocks, no ac
     folder,
     history: join(folder, "history.jsonl"),
     seconds: SECONDS,
-    seed: 1,
+    seed: sample.seed,
     nodes: 3,
     clients: 8,
     watchers: 6,
@@ -32,7 +34,7 @@ test("under crashes, suspensions, partitions, full disks and wrong clocks, no ac
   const problems = report.results.flatMap(({ claim, problems }) => problems.map((problem) => `${claim}: ${problem}`));
   expect(problems, describe(report)).toEqual([]);
   // Make sure that the run was meaningful, even on a slow machine.
-  expect(report.operations).toBeGreaterThan(200);
-  expect([...report.faults.values()].reduce((sum, count) => sum + count, 0)).toBeGreaterThan(2);
-  expect(report.watchers.events).toBeGreaterThan(50);
+  expect(report.operations).toBeGreaterThan(10 * SECONDS);
+  expect([...report.faults.values()].reduce((sum, count) => sum + count, 0)).toBeGreaterThanOrEqual(SECONDS / 10);
+  expect(report.watchers.events).toBeGreaterThan(2 * SECONDS);
 });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePort } from "../../scripts/test/free-port.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { Cluster } from "../testing/cluster.ts";
 import { ConcordanceDriver, type Transport } from "./concordance-driver.ts";
 import { Etcd, hasEtcd } from "./etcd.ts";
@@ -19,7 +20,8 @@ import { restTransport, streamTransport } from "./transports.ts";
  * of revisions, and the changes received by watchers. The tests at the end cover the intended differences.
  */
 
-const SEQUENCES = Number(process.env["SEQUENCES"] ?? 60);
+const sample = useSample();
+const SEQUENCES = sample.size(12, 200, "SEQUENCES");
 /** Each sequence makes about 120 calls, one after the other. */
 const PATIENCE_MS = 600_000;
 
@@ -84,7 +86,7 @@ withEtcd(
       conflicts += theirs.answers.filter(({ kind }) => kind === "conflict").length;
       events += theirs.watched.length;
     });
-    await fc.assert(property, { numRuns: SEQUENCES });
+    await fc.assert(property, { seed: sample.seed, numRuns: SEQUENCES });
     expect(steps).toBeGreaterThanOrEqual(SEQUENCES * FEWEST_STEPS);
     expect(conflicts).toBeGreaterThan(SEQUENCES);
     expect(events).toBeGreaterThan(SEQUENCES * 5);
@@ -114,7 +116,7 @@ withEtcd.for(Object.keys(DEFECTS))("detects a store that %s", async (defect) => 
     const [theirs, ours] = await outcomes(given, [broken]);
     expect(ours).toEqual(theirs);
   });
-  const { failed } = await fc.check(property, { numRuns: 20, endOnFailure: true });
+  const { failed } = await fc.check(property, { seed: 1, numRuns: 20, endOnFailure: true });
   expect(failed).toBe(true);
 });
 

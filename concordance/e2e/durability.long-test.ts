@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { Cluster, statusOf, until } from "../testing/cluster.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { kv, rest } from "../testing/rest.ts";
@@ -40,10 +41,12 @@ async function keysOf(address: string, namespace = "t"): Promise<Set<number>> {
   return keys;
 }
 
+const sample = useSample();
+
 test("acknowledged writes survive killing all nodes at once during writes", async () => {
   const cluster = await Cluster.start({ folder: await temporaryFolder(), nodes: 3, patient: true });
   onTestFinished(() => cluster.end());
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < sample.size(1, 5); round += 1) {
     const leader = await cluster.leader();
     const written = writeAll(leader.address, 20_000, `t/${round}`);
     const reader = await Stream.open(leader.address);

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { Random } from "../simulation/random.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { openLog, type StoredLogState } from "./log-file.ts";
@@ -10,7 +11,8 @@ import { commands, persist } from "./testing/test-log.ts";
 import { startWriter, type WriterProcess } from "./testing/writer-process.ts";
 import { OldLog } from "./version-1/testing/old-log.ts";
 
-const ROUNDS = 20;
+const sample = useSample();
+const ROUNDS = sample.size(4, 40);
 
 /** Reads the log like the next process. */
 async function reopen(folder: string): Promise<StoredLogState> {
@@ -47,7 +49,7 @@ function start(args: readonly string[], ulimit?: number): WriterProcess {
 
 test("all reported writes survive killing the process under load", async () => {
   const folder = await temporaryFolder();
-  const random = new Random(Date.now());
+  const random = new Random(sample.seed);
   let before = await reopen(folder);
   for (let round = 1; round <= ROUNDS; round += 1) {
     const writer = start([folder, `${round}`]);
@@ -74,8 +76,8 @@ test("a log of version 1 survives killing the process while it is converted", as
   const converted = await crashImage(image);
   const before = await reopen(converted);
   expect(before.entries).toHaveLength(30_000);
-  const random = new Random(Date.now());
-  for (let round = 1; round <= 10; round += 1) {
+  const random = new Random(sample.seed);
+  for (let round = 1; round <= ROUNDS / 2; round += 1) {
     const next = await crashImage(image);
     const writer = start([next, `${round}`]);
     await delay(100 + random.below(500));

@@ -1,6 +1,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { range, useSample } from "../../scripts/test/sample.ts";
 import type { Entry } from "../raft/entry.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { openLog } from "./log-file.ts";
@@ -9,6 +10,8 @@ import { plain, ScriptedLog } from "./testing/scripted-log.ts";
 import { commands, openTestLog, persist } from "./testing/test-log.ts";
 
 const ignore = { onPersisted: () => undefined, onFailure: () => undefined };
+
+const sample = useSample();
 
 test("opening a folder without a log reports that, also repeatedly", async () => {
   const folder = join(await temporaryFolder(), "new", "folder");
@@ -77,7 +80,7 @@ test("writes are reported in order, waiting ones together, and all of them survi
 });
 
 test("after random writes, the log equals the simulator's disk, however it is closed", async () => {
-  for (let seed = 1; seed <= 12; seed += 1) {
+  for (const seed of sample.oneIn(5, range(1, 13))) {
     let folder = await temporaryFolder();
     let script = new ScriptedLog(seed);
     for (let round = 0; round < 4; round += 1) {

@@ -2,12 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { Random } from "../simulation/random.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { RecordedDisk } from "./testing/recorded-disk.ts";
 import { plain, ScriptedLog } from "./testing/scripted-log.ts";
 
-const CUTS = 300;
+const sample = useSample();
+const CUTS = sample.size(60, 1000);
 /** Small files, so that the log often continues in another one. */
 const SEGMENT_BYTES = 100_000;
 /** Maximum number of writes in progress. */
@@ -17,7 +19,7 @@ test("all reported writes survive a power cut at any moment, whatever is left of
   const folder = await temporaryFolder();
   const disk = new RecordedDisk(folder);
   const { openLog } = await import("./log-file.ts");
-  const random = new Random(Date.now());
+  const random = new Random(sample.seed);
   const seed = random.below(1_000_000);
   const failures: Error[] = [];
   let reported = 0;

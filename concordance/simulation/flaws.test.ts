@@ -45,14 +45,16 @@ const FAULTS: Record<SimulatedFlaw, readonly FaultKind[]> = {
 
 /** Seeds from which some bugs are found soon. The default is 1. */
 const FIRST_SEEDS: Partial<Record<SimulatedFlaw, number>> = {
-  voteNotPersisted: 69,
+  voteNotPersisted: 86,
   oldTermCommitted: 49,
-  snapshotOverwritesNewer: 121,
+  snapshotOverwritesNewer: 213,
   readWithoutQuorum: 25,
   stateSavedBeforeLog: 10,
   membershipNotRolledBack: 14,
-  logCutDuringTransfer: 45,
-  voterTimeIgnored: 7,
+  logCutDuringTransfer: 46,
+  voterTimeIgnored: 30,
+  expiryDelayed: 9,
+  learnersCounted: 4,
   restartedClockTrusted: 2,
 };
 

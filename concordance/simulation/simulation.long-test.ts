@@ -1,18 +1,20 @@
 import { expect, test } from "vitest";
+import { range, useSample } from "../../scripts/test/sample.ts";
 import { simulate } from "./simulation.ts";
 
-const SEEDS = 200;
+/** `npm run verify:release` also searches with new seeds. */
+const SEEDS = useSample().oneIn(10, range(1, 501));
 
-test(`the safety properties of Raft hold in ${SEEDS} runs under faults`, () => {
+test(`the safety properties of Raft hold in ${SEEDS.length} runs under faults`, () => {
   const broken: string[] = [];
   let operations = 0;
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+  for (const seed of SEEDS) {
     const outcome = simulate(seed);
     operations += outcome.operations;
     if (outcome.broken !== null) broken.push(`seed ${seed}: ${outcome.broken}`);
   }
   expect(broken).toEqual([]);
-  expect(operations).toBeGreaterThan(SEEDS * 50);
+  expect(operations).toBeGreaterThan(SEEDS.length * 50);
 });
 
 test.each([7, 77])("seed %i is reproducible", (seed) => {

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import type { Change } from "./change.ts";
 import { EncodedCommand } from "./command.ts";
 import { type ChangePosition, KvMachine } from "./kv-machine.ts";
@@ -8,6 +9,8 @@ import { bounds as anyBounds, command as anyCommand, NAMESPACES } from "./testin
 import { NaiveStore } from "./testing/naive-store.ts";
 
 const commands = fc.array(anyCommand, { minLength: 1, maxLength: 60, size: "max" });
+
+const sample = useSample();
 
 test("commands have the same effect as on a naive store", () => {
   fc.assert(
@@ -25,7 +28,7 @@ test("commands have the same effect as on a naive store", () => {
         expect(machine.nextExpiry()).toBe(naive.nextExpiry());
       }
     }),
-    { numRuns: 300 },
+    sample.runs(75, 600),
   );
 });
 
@@ -44,7 +47,7 @@ test("reads return the same as a naive store, for any time", () => {
         expect(machine.versionOf(namespace, key)).toBe(naive.versionOf({ namespace, key }));
       }
     }),
-    { numRuns: 300 },
+    sample.runs(75, 600),
   );
 });
 
@@ -70,7 +73,7 @@ test("the pages of a list form the complete list in order, for any page size", (
       }
       expect(found).toEqual(naive.list(namespace, prefix, 0));
     }),
-    { numRuns: 300 },
+    sample.runs(75, 600),
   );
 });
 
@@ -112,7 +115,7 @@ test("the pages of changes form the complete change log and split no revision", 
         }
       },
     ),
-    { numRuns: 100 },
+    sample.runs(25, 200),
   );
 });
 
@@ -132,7 +135,7 @@ test("a machine that was saved and loaded continues like one that was not", () =
       expect(copy.digest()).toBe(machine.digest());
       expect(copy.nextExpiry()).toBe(machine.nextExpiry());
     }),
-    { numRuns: 300 },
+    sample.runs(75, 600),
   );
 });
 
@@ -151,6 +154,6 @@ test("every record that is no longer kept is reported as dropped exactly once", 
         expect(new Map([...machine.records()].map((record) => [nameOf(record), record]))).toEqual(kept);
       }
     }),
-    { numRuns: 200 },
+    sample.runs(50, 400),
   );
 });

@@ -1,9 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import type { Change } from "./change.ts";
 import { RecordCursor } from "./packed-records.ts";
 import { type RecordId, RecordStore } from "./record-store.ts";
 
+const sample = useSample();
 const text = fc.string({ unit: "grapheme", maxLength: 20 });
 const integer = fc.nat({ max: Number.MAX_SAFE_INTEGER });
 const change: fc.Arbitrary<Change> = fc
@@ -48,7 +50,7 @@ test("records stay the same while others are added and removed", () => {
         expect(store.valueLengthOf(id)).toBe(expected.value?.length ?? 0);
       }
     }),
-    { numRuns: 50 },
+    sample.runs(15, 100),
   );
 });
 
@@ -82,6 +84,7 @@ test("more than 4 GiB of large records stay apart", () => {
     return store.addPacked(record);
   };
   const ids = Array.from({ length: 2 ** 15 + 2 }, (_, revision) => add(revision));
-  expect(store.bytes).toBeGreaterThan(2 ** 32);
+  // Measuring gives this file its own process. In a shared one, the buffers cause dozens of collections of a large heap.
+  expect(Math.min(store.bytes, process.memoryUsage().arrayBuffers)).toBeGreaterThan(2 ** 32);
   expect(ids.map((id) => store.revisionOf(id))).toEqual(ids.map((_, revision) => revision));
 });

@@ -1,12 +1,15 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { FAULTS } from "./faults.ts";
 import { runSuite } from "./testing/run-suite.ts";
 
 const BROKEN = fileURLToPath(new URL("./broken-driver.ts", import.meta.url));
 const DRIVER = fileURLToPath(new URL("../../clients/typescript/conformance/driver.ts", import.meta.url));
 
-test.each(Object.entries(FAULTS))("an SDK that %s does not pass", async (name, { scenario }) => {
+const SAMPLE = useSample().oneIn(8, Object.entries(FAULTS));
+
+test.each(SAMPLE)("an SDK that %s does not pass", async (name, { scenario }) => {
   const client = `${process.execPath} ${BROKEN} --fault ${name} -- ${process.execPath} ${DRIVER}`;
   const { report, exitCode } = await runSuite(client, "--only", scenario, "--timeout-ms", "4000");
   expect(report.scenarios).toMatchObject([{ name: scenario, ok: false }]);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { loadChecks } from "../checks/load-checks.ts";
 import { readSpec } from "../spec/spec.ts";
 import { withOwnServers } from "../target/own-servers.ts";
@@ -9,9 +10,8 @@ import { mutantTable, runMutants } from "./run-mutants.ts";
  * Runs the suite against servers that each violate one requirement. A mutant that passes reveals a missing check.
  */
 
-const RUN_MS = 900_000;
-/** Every third mutant: all of them take too long for each change. `npm run conformance:mutants` runs them. */
-const SAMPLE = MUTANTS.filter((_, index) => index % 3 === 0);
+const RUN_MS = 1_800_000;
+const SAMPLE = useSample().oneIn(16, MUTANTS);
 
 const spec = await readSpec();
 const checks = await loadChecks();

@@ -24,6 +24,11 @@ const METHOD = `
     return { sessionId, path: ending, entries: [] };
   }
 `;
+const TRACE = [
+  { trace: "Files are counted.", covers: ["WS-LIST-FILES-1"] },
+  { on: "a", open: { path: "/ws" } },
+  { on: "a", send: { type: "count_files", sessionId: "1" } },
+];
 
 /** The methods that the compiler misses, by the class that should have them. */
 function missingMethods(output: string): string[] {
@@ -31,13 +36,12 @@ function missingMethods(output: string): string[] {
   return [...new Set(found)];
 }
 
-test("adding a message: edit the spec, generate, and the compiler names the one method that is missing", async () => {
-  await using copy = await RepositoryCopy.make("server", "packages", "clients/concordance/src");
+test("adding a message: after generating, the compiler names the one missing method, and the coverage check the missing trace", async () => {
+  await using copy = await RepositoryCopy.make("server", "packages", "conformance");
   await writeFile(
     copy.path("tsconfig.json"),
     (await readFile(copy.path("tsconfig.json"), "utf8")).replace(/"include": [^\]]*\]/, '"include": ["server", "generated"]'),
   );
-  expect(await copy.types()).toEqual({ code: 0, output: "" });
 
   await appendFile(copy.path("spec/gateway/client-messages.tsp"), MESSAGE);
   expect(await copy.generate()).toMatchObject({ code: 0 });
@@ -49,4 +53,9 @@ test("adding a message: edit the spec, generate, and the compiler names the one 
   const service = await readFile(copy.path(SERVICE), "utf8");
   await writeFile(copy.path(SERVICE), service.replace(/(export class FilesService [^{]*\{\n)/, `$1${METHOD}`));
   expect(await copy.types()).toEqual({ code: 0, output: "" });
+
+  const coverage = () => copy.run("conformance/coverage/main.ts");
+  expect(await coverage()).toEqual({ code: 1, output: expect.stringContaining("No trace exercises the message count_files.") });
+  await writeFile(copy.path("conformance/traces/gateway-v1/files/count.ndjson"), TRACE.map((line) => `${JSON.stringify(line)}\n`).join(""));
+  expect(await coverage()).toMatchObject({ code: 0 });
 });

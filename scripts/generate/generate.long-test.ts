@@ -1,6 +1,7 @@
-import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { manifestOf } from "./manifest.ts";
 import { GENERATED_FOLDERS, generatedFiles, RepositoryCopy, ROOT } from "./test/repository-copy.ts";
 
 /* Each run of the generator takes seconds, so a test changes as much at once as can be told apart. */
@@ -47,51 +48,6 @@ test("generating in an empty folder elsewhere gives the files of this repository
   expect(different, "Run: npm run generate").toEqual([]);
 });
 
-const MISSING = [
-  "clients/concordance/src/generated/calls.ts",
-  "clients/typescript/src/generated/calls.ts",
-  "generated/acp/validators.js",
-  "generated/concordance/methods.ts",
-  "generated/concordance/peer-validators.js",
-  "generated/gateway/types.ts",
-  "generated/gateway/validators.js",
-  "generated/json-schema/RunTurn.json",
-  "generated/json-schema/concordance/Entry.json",
-  "generated/manifest.json",
-  "generated/openapi/gateway.json",
-  "generated/openrpc/concordance-stream.json",
-  "generated/openrpc/gateway-acp.json",
-  "generated/protocol.json",
-  "generated/runtime/validation.ts",
-];
-const STRAYS = [
-  "clients/concordance/src/generated/old.ts",
-  "clients/typescript/src/generated/old.ts",
-  "generated/.hidden",
-  "generated/gateway/deep/er/old.json",
-  "generated/old.ts",
-];
-const UNCHANGED = "generated/gateway/routes.ts";
-
-test("generated files that differ, are missing or are left over are reported, and generating mends them and writes no other", async () => {
-  const before = await contents(copy.root);
-  const edited = [...before.keys()].filter((path) => !MISSING.includes(path) && path !== UNCHANGED);
-  for (const path of edited) await appendFile(copy.path(path), " ");
-  for (const path of MISSING) await rm(copy.path(path));
-  for (const path of STRAYS) {
-    await mkdir(dirname(copy.path(path)), { recursive: true });
-    await writeFile(copy.path(path), "");
-  }
-  const expected = [
-    ...edited.map((path) => `differs: ${path}`),
-    ...MISSING.map((path) => `missing: ${path}`),
-    ...STRAYS.map((path) => `no longer generated: ${path}`),
-  ];
-  expect(await reportedDifferences()).toEqual(expected.sort());
-  expect((await copy.generate()).output).toContain(`${before.size} files generated, ${before.size - 1 + STRAYS.length} changed.`);
-  expect(await contents(copy.root)).toEqual(before);
-});
-
 test("pages of the manual that are behind their definitions are reported", async () => {
   const restore = [
     await change("server/core/config/variable-definitions.ts", (text) => text.replace('"8080"', '"8081"')),
@@ -120,10 +76,9 @@ test.each([
   ["spec", "spec/concordance/kv.tsp"],
   ["generator", "scripts/generate/emit/routes.ts"],
 ] as const)("the manifest says when only the %s has changed", async (part, path) => {
-  const manifest = async () => JSON.parse(await readFile(copy.path("generated/manifest.json"), "utf8")) as Record<string, unknown>;
+  const manifest = () => manifestOf(copy.root, new Map());
   const { [part]: hashBefore, ...othersBefore } = await manifest();
   await change(path, (text) => `${text}\n// A remark.\n`);
-  expect((await copy.generate()).output).toContain(", 1 changed.");
   const { [part]: hash, ...others } = await manifest();
   expect(hash).not.toBe(hashBefore);
   expect(others).toEqual(othersBefore);

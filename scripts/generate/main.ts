@@ -1,6 +1,4 @@
-import { createHash } from "node:crypto";
-import { readdir, readFile } from "node:fs/promises";
-import { dirname, join, relative } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ProtocolDocument, ProtocolModel, RequirementModel, SocketModel } from "@diminuendo/typespec-protocol/model";
 import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
@@ -12,6 +10,7 @@ import { emitConcordanceClient } from "./concordance-client.ts";
 import { emitConsole } from "./console.ts";
 import { readExamples } from "./examples.ts";
 import { emitGateway } from "./gateway.ts";
+import { manifestOf } from "./manifest.ts";
 import { type OpenApi, withErrorResponses } from "./openapi.ts";
 import { basicOpenApi } from "./openapi-basic.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
@@ -35,12 +34,6 @@ const PROGRAMS = [
 
 /** API descriptions that the reference links to. */
 const DOCUMENTS = /^generated\/(openapi|asyncapi|openrpc)\//;
-
-/** Examples that appear in generated documents. */
-const SHOWN = /^spec\/examples\/(concordance\/)?\w+\/valid-(full|minimal)\.json$/;
-
-/** Files that do not affect the output: tests, documentation and build output. */
-const IRRELEVANT = /[.-]test\.|\/test\/|\.md$|^spec\/protocol\/(dist|node_modules)\//;
 
 const files = await generate();
 if (process.argv.includes("--check")) {
@@ -120,16 +113,7 @@ async function generate(): Promise<Map<string, string>> {
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
   for (const [path, content] of emitPython(document)) generated.set(path, content);
   for (const [path, content] of await emitConsole(generated)) generated.set(path, content);
-  generated.set(
-    "generated/manifest.json",
-    json({
-      generatedBy: "npm run generate",
-      spec: await hashOf(["spec"], (path) => path.endsWith(".tsp") || SHOWN.test(path)),
-      generator: await hashOf(["scripts/generate", "spec/protocol"], (path) => /\.(js|ts|css)$/.test(path)),
-      console: await hashOf(["clients/console"], (path) => !/\/(node_modules|e2e)\//.test(path)),
-      files: Object.fromEntries([...generated].map(([path, content]): [string, string] => [path, sha256(content)]).sort()),
-    }),
-  );
+  generated.set("generated/manifest.json", json(await manifestOf(ROOT, generated)));
   return generated;
 }
 
@@ -142,24 +126,6 @@ function socketOf(protocol: ProtocolModel, name: string): SocketModel {
 /** Converts the positions reported by the compiler, which are relative to the program's folder, to paths in the repository. */
 function placeBelow(folder: string, requirements: RequirementModel[]): void {
   for (const requirement of requirements) requirement.source = `${folder}/${requirement.source}`;
-}
-
-/** Returns a hash of the names and contents of files in some folders. */
-async function hashOf(folders: readonly string[], include: (path: string) => boolean): Promise<string> {
-  const entries = await Promise.all(folders.map((folder) => readdir(join(ROOT, folder), { recursive: true, withFileTypes: true })));
-  const paths = entries
-    .flat()
-    .filter((entry) => entry.isFile())
-    .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))
-    .filter((path) => include(path) && !IRRELEVANT.test(path))
-    .sort();
-  const hash = createHash("sha256");
-  for (const path of paths) hash.update(`${path}\n`).update(await readFile(join(ROOT, path)));
-  return hash.digest("hex");
-}
-
-function sha256(content: string): string {
-  return createHash("sha256").update(content).digest("hex");
 }
 
 function json(value: unknown): string {

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import type { AgentsFile } from "../../generated/gateway/types.ts";
 import { Postgres } from "../../scripts/cluster/postgres.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { until } from "../test/fixtures/concordance-process.ts";
 import { limitFiles } from "../test/fixtures/file-limit.ts";
@@ -16,8 +17,9 @@ import { type CuttingProxy, startCuttingProxy } from "./testing/cutting-proxy.ts
 import { startTestCluster, type TestCluster } from "./testing/test-cluster.ts";
 
 const AGENT = fileURLToPath(new URL("../../conformance/agent/main.ts", import.meta.url));
-/** Each round has every fault of a gateway once. */
-const ROUNDS = Number(process.env["ROUNDS"] ?? 1);
+const sample = useSample();
+/** Each round kills a gateway, and has each other fault of the sample once. */
+const ROUNDS = sample.size(1, 10, "ROUNDS");
 const EXIT_RESTART = 75;
 const GRANTED = 100_000;
 
@@ -47,7 +49,7 @@ test(
       };
     };
     const nodes = await Promise.all([startNode(), startNode(), startNode()]);
-    const random = seededRandom(1);
+    const random = seededRandom(sample.seed);
     const anyUrl = () => (nodes[random(nodes.length)] as Node).gateway.url;
     const grant = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ amount: String(GRANTED) }) };
     expect((await fetch(`${anyUrl()}/api/v1/billing/grants`, grant)).ok).toBe(true);
@@ -87,36 +89,36 @@ test(
       for (const client of clients) client.reconnect();
       await takeover();
     };
-    for (let round = 0; round < ROUNDS; round++) {
-      await hitOwner(async ({ gateway }) => {
-        await gateway.kill();
-        await takeover();
-      });
-      await hitOwner(async ({ gateway }) => {
+    const faults: ((node: Node) => Promise<void>)[] = [
+      async ({ gateway }) => {
         process.kill(gateway.pid, "SIGSTOP");
         await withoutIt();
         expect(await gateway.end("SIGCONT")).toBe(EXIT_RESTART);
-      });
-      await hitOwner(async ({ gateway, proxy }) => {
+      },
+      async ({ gateway, proxy }) => {
         proxy.stall();
         await withoutIt();
         // Delivers the appends that have waited.
         proxy.restore();
         expect(await gateway.ended()).toBe(EXIT_RESTART);
-      });
-      await hitOwner(async ({ proxy }) => {
+      },
+      async ({ proxy }) => {
         for (let count = 0; count < 5; count++) {
           await proxy.swallowAnswers();
           proxy.restore();
           await (clients[0] as BusyClient).progress();
         }
-      });
-      await hitOwner(async ({ gateway }) => {
+      },
+      async ({ gateway }) => {
         limitFiles(gateway.pid, 0);
         await until("the disk is full", async () => (await fetch(`${gateway.url}/ready`)).status === 503);
         limitFiles(gateway.pid, "unlimited");
         await progress();
-      });
+      },
+    ];
+    for (let round = 0; round < ROUNDS; round++) {
+      await hitOwner(({ gateway }) => gateway.kill().then(takeover));
+      for (const fault of sample.oneIn(4, faults)) await hitOwner(fault);
     }
     await progress();
     await primary.kill();

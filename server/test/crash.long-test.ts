@@ -1,13 +1,16 @@
-import { randomInt, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { WebSocket } from "ws";
 import type { DurableEvent } from "../../generated/gateway/types.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
+import { seededRandom } from "./fixtures/seeded-random.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 
-const KILLS = Number(process.env["KILLS"] ?? 8);
+const sample = useSample();
+const KILLS = sample.size(2, 50, "KILLS");
 const SESSIONS = 10;
 const WATCHERS = 50;
 
@@ -112,13 +115,16 @@ test("whatever any client has seen when the gateway is killed, at whatever momen
   const driving = drivers.map((driver) => driver.run(gateway.url));
 
   const turns = () => drivers.reduce((sum, { acknowledged }) => sum + acknowledged.size, 0);
-  for (let kill = 0; kill < KILLS; kill++) {
-    // Turns run again, on a slow machine later than on a fast one.
-    const before = turns();
-    while (turns() === before) await delay(5);
-    await delay(randomInt(0, 300));
+  const nextTurn = () => expect.poll(turns, { interval: 5 }).toBeGreaterThan(turns());
+  const random = seededRandom(sample.seed);
+  await nextTurn();
+  // A kill may fall between turns, and then shows nothing.
+  const wasInterrupted = () => watchers.some(({ seen }) => seen.some((line) => line.includes("GATEWAY_RESTARTED")));
+  for (let kill = 0; kill < KILLS || !wasInterrupted(); kill++) {
+    await delay(random(300));
     await gateway.kill();
     await gateway.restart();
+    await nextTurn();
   }
 
   for (const driver of drivers) driver.stop();

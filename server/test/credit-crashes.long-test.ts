@@ -2,9 +2,11 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 
+const sample = useSample();
 const GRANTED = 1000;
 /** Turns that begin before each kill. */
 const TURNS = 12;
@@ -30,7 +32,7 @@ test("kills at any moment leave no reservation, and charge each turn that was co
   const sessions: string[] = [];
   const spending = async () => (await call<{ items: Entry[] }>("GET", "billing/ledger?kind=spending&limit=1")).items;
   // On a busy machine no turn completes within these delays, so the last kill waits for a charge.
-  for (const delay of [0, 15, 40, 90, 200]) {
+  for (const delay of [...sample.oneIn(4, [0, 15, 40, 90]), 200]) {
     const created = await Promise.all(
       Array.from({ length: TURNS }, () => call<{ id: string }>("POST", "sessions", { agentType: "priced" })),
     );

@@ -2,10 +2,13 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { JournalEntry, SessionPage } from "../../generated/gateway/types.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
+import { seededRandom } from "./fixtures/seeded-random.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 
-const KILLS = 5;
+const sample = useSample();
+const KILLS = sample.size(2, 20, "KILLS");
 const CLIENTS = 8;
 
 interface Sent {
@@ -37,6 +40,7 @@ async function everything<Item>(url: string, path: string): Promise<Item[]> {
 test("whenever the gateway is killed, each session has one entry, and a repeated request its first answer", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const sent: Sent[] = [];
+  const random = seededRandom(sample.seed);
   for (let kill = 0; kill < KILLS; kill++) {
     let isOver = false;
     const clients = Array.from({ length: CLIENTS }, async () => {
@@ -49,7 +53,9 @@ test("whenever the gateway is killed, each session has one entry, and a repeated
         );
       }
     });
-    await delay(100 + Math.random() * 400);
+    const answered = () => sent.filter(({ id }) => id !== null).length;
+    await expect.poll(answered).toBeGreaterThan(answered() + 1);
+    await delay(random(300));
     isOver = true;
     await gateway.kill();
     await Promise.all(clients);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
@@ -11,7 +12,7 @@ import { TestClient } from "./fixtures/test-client.ts";
 const TEST_AGENT = fileURLToPath(new URL("../agents/acp/testing/test-agent.ts", import.meta.url));
 const NAMES = Array.from({ length: 60 }, (_, index) => `KEY_${index}`);
 /** Times after which the gateway is killed in a rotation, in ms. */
-const KILLED_AFTER = [5, 40];
+const KILLED_AFTER = useSample().oneIn(2, [5, 40]);
 
 interface Rotation {
   readonly reencrypted: number;

@@ -2,14 +2,14 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { Job, JournalEntry, RecordedRun, SessionPage, WebhookDelivery } from "../../generated/gateway/types.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { Endpoint } from "../features/webhooks/testing/endpoint.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { seededRandom } from "./fixtures/seeded-random.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 
-/** `KILLS=50 npx vitest run server/test/mixed-load.long-test.ts` kills more often. */
-const KILLS = Number(process.env["KILLS"] ?? 3);
-const SEED = Number(process.env["SEED"] ?? 1 + Math.floor(Math.random() * 1_000_000));
+const sample = useSample();
+const KILLS = sample.size(1, 50, "KILLS");
 const CLIENTS = 6;
 const ENDS = ["turn.completed", "turn.failed", "turn.stopped"];
 
@@ -51,8 +51,8 @@ function repeated(values: readonly unknown[]): unknown[] {
   return values.filter((value, index) => values.indexOf(value) !== index);
 }
 
-test(`kills during sessions, turns, automations and webhooks lose and repeat nothing that is recorded once (seed ${SEED})`, async () => {
-  const random = seededRandom(SEED);
+test("kills during sessions, turns, automations and webhooks lose and repeat nothing that is recorded once", async () => {
+  const random = seededRandom(sample.seed);
   const endpoint = await Endpoint.start();
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { WEBHOOK_ALLOW: "127.0.0.1", LOG_LEVEL: "error" } });
   const { url } = gateway;

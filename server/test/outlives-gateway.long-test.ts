@@ -3,14 +3,15 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { DurableEvent, PermissionRequested } from "../../generated/gateway/types.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
 import { checkLog } from "../agents/testing/session-log.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 
-/** Number of kills; `KILLS=300` for the whole proof. */
-const KILLS = Number(process.env["KILLS"] ?? 8);
+const sample = useSample();
+const KILLS = sample.size(3, 100, "KILLS");
 const ROUNDS = Number(process.env["ROUNDS"] ?? 5);
 const TIME_LIMIT_MS = 600_000 + KILLS * 5_000;
 

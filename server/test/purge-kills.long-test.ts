@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
 import { isRunning, startedWith } from "../agents/process/testing/processes.ts";
 import { apiOf, filesWith, leaveMarks } from "../features/tenants/testing/test-tenants.ts";
@@ -11,11 +12,11 @@ import { TestClient } from "./fixtures/test-client.ts";
 import { TestIssuer } from "./fixtures/test-issuer.ts";
 
 const KILLER = new URL("../features/tenants/testing/kill-in-purge.ts", import.meta.url).href;
-const SEED = process.env["SEED"] ?? "1";
+const SEED = String(useSample().seed);
 const MARKER = "zqmarkerofacme";
 const WAIT = { timeout: 120_000 };
 
-test(`a purge that is killed in each of its steps ends the agents, and leaves nothing of the tenant (seed ${SEED})`, async () => {
+test("a purge that is killed in each of its steps ends the agents, and leaves nothing of the tenant", async () => {
   const folder = await temporaryFolder();
   const [dataDir, agents, mark] = [join(folder, "data"), join(folder, "agents.json"), `--mark=${folder}`];
   await writeFile(agents, JSON.stringify({ test: testAgentEntry([mark]) }));

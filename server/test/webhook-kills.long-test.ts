@@ -1,11 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { JournalEntry, JournalPage } from "../../generated/gateway/types.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import { type Answer, accept, answerWith, Endpoint } from "../features/webhooks/testing/endpoint.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
+import { seededRandom } from "./fixtures/seeded-random.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 
-const KILLS = 4;
+const sample = useSample();
+const KILLS = sample.size(2, 20, "KILLS");
 const SESSIONS = 6;
 /** Every request with a number that these divide is answered badly. */
 const FAULTS: readonly [number, Answer][] = [
@@ -39,14 +42,18 @@ test("whenever the gateway is killed, the endpoint receives every entry, and tho
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { WEBHOOK_ALLOW: "127.0.0.1" } });
   const { url } = gateway;
   await call("POST", `${url}/api/v1/webhooks`, { url: endpoint.url, types: ["session."] });
+  const random = seededRandom(sample.seed);
   for (let kill = 0; kill < KILLS; kill++) {
     let isOver = false;
+    let changes = 0;
     const clients = Array.from({ length: SESSIONS }, async () => {
       const { id } = await call("POST", `${url}/api/v1/sessions`, { agentType: "echo" });
-      for (let change = 0; !isOver; change++) await call("PATCH", `${url}/api/v1/sessions/${id}`, { name: `Change ${change}` });
+      for (; !isOver; changes++) await call("PATCH", `${url}/api/v1/sessions/${id}`, { name: `Change ${changes}` });
     });
     const ended = Promise.allSettled(clients);
-    await delay(200 + Math.random() * 400);
+    // Two rounds then have enough requests for each fault.
+    await expect.poll(() => changes).toBeGreaterThan(30);
+    await delay(random(300));
     await gateway.kill();
     isOver = true;
     await ended;

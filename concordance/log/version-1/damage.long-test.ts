@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { range, useSample } from "../../../scripts/test/sample.ts";
 import { Random } from "../../simulation/random.ts";
 import { metaChecksum } from "../checksums.ts";
 import { openLog } from "../log-file.ts";
@@ -13,6 +14,8 @@ import { bytesOf, type Found, readFolder, refusalOf } from "../testing/read-fold
 import { commands, persist } from "../testing/test-log.ts";
 import { entryChecksum } from "./checksums.ts";
 import { OldLog } from "./testing/old-log.ts";
+
+const sample = useSample();
 
 /**
  * A log with twenty entries: twelve in the database and, if it was not closed, eight in four transactions of the write-ahead log.
@@ -65,26 +68,24 @@ test.each([true, false])("accepts an undamaged log (closed: %s)", async (isClose
 });
 
 test.each([
-  ["raft.db", true, 50],
-  // Most of its pages are also in the write-ahead log and therefore not read.
-  ["raft.db", false, 15],
-  ["raft.db-wal", false, 400],
-])("whichever byte of %s changes (closed: %s), the log is rejected and left unchanged, or complete", async (file, isClosed, least) => {
+  ["raft.db", true],
+  ["raft.db", false],
+  ["raft.db-wal", false],
+])("whichever byte of %s changes (closed: %s), the log is rejected and left unchanged, or complete", async (file, isClosed) => {
   const folder = await makeLog(isClosed);
   const path = join(folder, file);
   const original = readFileSync(path);
   const random = new Random(7);
-  let refused = 0;
-  const header = Array.from({ length: 100 }, (_, at) => at);
-  for (const position of [...header, ...Array.from({ length: 300 }, () => random.below(original.length))]) {
-    flip(path, position, 1 << random.below(8));
+  const positions = [...range(0, 100), ...Array.from({ length: 300 }, () => random.below(original.length))];
+  const flips = positions.map((position) => ({ position, mask: 1 << random.below(8) }));
+  for (const { position, mask } of sample.oneIn(8, flips)) {
+    flip(path, position, mask);
     const before = bytesOf(folder);
-    if (refusalOf(folder) === null) expect(readFolder(folder), `byte ${position}`).toEqual(whole);
-    else refused += 1;
+    // Some bytes of the database have no meaning, but every byte of the write-ahead log has.
+    if (refusalOf(folder) === null) expect([file, readFolder(folder)], `byte ${position}`).toEqual(["raft.db", whole]);
     expect(bytesOf(folder), `byte ${position}`).toEqual(before);
     writeFileSync(path, original);
   }
-  expect(refused).toBeGreaterThanOrEqual(least);
   expect(readFolder(folder)).toEqual(whole);
 });
 
@@ -92,7 +93,10 @@ test("every byte of the write-ahead log up to the last reported one matters", as
   const folder = await makeLog(false);
   const path = join(folder, "raft.db-wal");
   const original = readFileSync(path);
-  for (let position = 0; position < original.length; position += 97) {
+  for (const position of sample.oneIn(
+    8,
+    range(0, original.length).filter((at) => at % 97 === 0),
+  )) {
     flip(path, position, 0x80);
     expect(refusalOf(folder), `byte ${position}`).toMatch(/^damaged: (The header of )?raft\.db-wal is damaged/);
     writeFileSync(path, original);

@@ -1,6 +1,7 @@
 import { readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { range, useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { LogFolder } from "../log-folder.ts";
 import { crashImage } from "../testing/crash-image.ts";
@@ -11,6 +12,7 @@ import { WalMarker } from "./testing/wal-marker.ts";
 import { checkWal } from "./wal-check.ts";
 import { readMark } from "./wal-marker.ts";
 
+const sample = useSample();
 const FRAME = 24 + 8192;
 
 /** A log with four reported transactions of one, one, many and one frames, and its mark before the last two of them. */
@@ -54,12 +56,13 @@ test("wherever the end is cut off, only unreported transactions are lost, each c
   const begin = 32 + (ends[1] as number) * FRAME;
   const end = 32 + (ends[2] as number) * FRAME;
   expect(end - begin).toBeGreaterThan(5 * FRAME);
-  // All offsets at the beginning, at the end and in frame headers, and every hundredth in between.
   expect(entriesFound()).toBe(43);
-  for (let size = end - 1; size >= begin; size -= 1) {
+  // All offsets at the beginning, at the end and in frame headers, and every hundredth in between.
+  const sizes = range(begin, end).filter((size) => {
     const intoFrame = (size - 32) % FRAME;
-    const isOfInterest = size < begin + 200 || size > end - 200 || intoFrame < 26 || intoFrame % 97 === 0;
-    if (!isOfInterest) continue;
+    return size < begin + 200 || size > end - 200 || intoFrame < 26 || intoFrame % 97 === 0;
+  });
+  for (const size of new Set([end - 1, ...sample.oneIn(17, sizes).reverse(), begin])) {
     truncateSync(join(image, "raft.db-wal"), size);
     expect(entriesFound(), `${size} bytes`).toBe(2);
   }
@@ -70,7 +73,7 @@ test("an incomplete transaction of one frame is ignored, whichever byte is the l
   const begin = 32 + (ends[2] as number) * FRAME;
   expect(wal.length - begin).toBe(FRAME);
   expect(entriesFound()).toBe(43);
-  for (let size = wal.length - 1; size >= begin; size -= 1) {
+  for (const size of new Set([wal.length - 1, ...sample.oneIn(17, range(begin, wal.length)).reverse(), begin])) {
     truncateSync(join(image, "raft.db-wal"), size);
     expect(checkWal(join(image, "raft.db-wal")).frames, `${size} bytes`).toBe(ends[2]);
     if (size % 11 === 0 || size < begin + 50) expect(entriesFound(), `${size} bytes`).toBe(42);

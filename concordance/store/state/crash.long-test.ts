@@ -1,15 +1,17 @@
 import { expect, test } from "vitest";
+import { range, useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { startProgram } from "./testing/program.ts";
 import { digestAfter, PROCESS_BOUNDS } from "./testing/scripted-commands.ts";
 import { openTestState } from "./testing/test-state.ts";
 
+const sample = useSample();
 const lastDurable = (lines: readonly string[]) => Number(lines.findLast((line) => line.startsWith("durable"))?.split(" ")[1] ?? 0);
 
 test("a process killed during checkpoints leaves the last reported one or a later one, complete", async () => {
   const folder = await temporaryFolder();
   let reported = 0;
-  for (let round = 0; round < 8; round += 1) {
+  for (const round of sample.oneIn(3, range(0, 9))) {
     const program = startProgram("checkpointing.ts", [folder, 1_000_000, 1 + round * 17]);
     await program.next(/^durable/);
     // Then kill it at different moments within the following checkpoints.

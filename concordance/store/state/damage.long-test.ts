@@ -3,12 +3,15 @@ import { copyFile, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { KvMachine } from "../kv-machine.ts";
 import { commandAt, remove, set } from "../testing/commands.ts";
 import { StateError } from "./state-error.ts";
 import { openReadOnly } from "./state-reader.ts";
 import { openTestState, placeAt, SMALL_BOUNDS } from "./testing/test-state.ts";
+
+const sample = useSample();
 
 /** Creates a folder with a closed state that has some records. */
 async function closedState(text = "value"): Promise<{ folder: string; path: string; digest: string }> {
@@ -45,7 +48,10 @@ test("every changed byte is detected or has no meaning", async () => {
   const whole = await readFile(file);
   const path = join(folder, "flipped.db");
   const saying = whatItSays(file);
-  const places = Array.from(whole.keys()).filter((at) => whole[at] !== 0 || at % 64 === 0);
+  const places = sample.oneIn(
+    7,
+    Array.from(whole.keys()).filter((at) => whole[at] !== 0 || at % 64 === 0),
+  );
   const refused = new Set<number>();
   for (const at of places) {
     const flipped = Buffer.from(whole);
@@ -62,7 +68,7 @@ test("every changed byte is detected or has no meaning", async () => {
     const text = `tenant:akey${at}"value ${at}"`;
     const begin = whole.indexOf(text);
     expect(begin).toBeGreaterThan(0);
-    for (let offset = 0; offset < text.length; offset += 1) expect(refused).toContain(begin + offset);
+    for (const place of places) if (place >= begin && place < begin + text.length) expect(refused).toContain(place);
   }
 });
 

@@ -2,6 +2,7 @@ import { copyFile, readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
+import { range, useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { commandAt, set } from "../testing/commands.ts";
 import { startProgram } from "./testing/program.ts";
@@ -37,6 +38,8 @@ async function receivedFolder(): Promise<{ folder: string; old: string; received
   expect((await readdir(folder)).sort()).toEqual(["state-received.db", "state.db", "state.db-shm", "state.db-wal"]);
   return { folder, old, received: sender.machine.digest() };
 }
+
+const sample = useSample();
 
 test("after a crash, a snapshot that the log refers to is installed", async () => {
   const { folder, received } = await receivedFolder();
@@ -90,7 +93,7 @@ test("an incomplete snapshot is deleted after a crash", async () => {
 test("a process killed while installing snapshots restarts with the one that its log refers to", async () => {
   const folder = await temporaryFolder();
   const sender = await temporaryFolder();
-  for (let round = 0; round < 6; round += 1) {
+  for (const round of sample.oneIn(2, range(0, 6))) {
     const program = startProgram("installing.ts", [sender, folder]);
     // The output serves as the log: each line is written before the snapshot is installed, like the base of a real log.
     await program.next(/^told/);

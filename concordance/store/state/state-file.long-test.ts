@@ -3,6 +3,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { KvMachine } from "../kv-machine.ts";
 import { bounds as anyBounds, command as anyCommand, commandAt, remove, set } from "../testing/commands.ts";
@@ -10,6 +11,8 @@ import { MEMBERSHIP, openTestState, placeAt, SMALL_BOUNDS } from "./testing/test
 
 const numbers = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
 const writes = (from: number, to: number) => numbers(from, to).map((at) => commandAt(at, set(`k${at % 7}`, `"${at}"`)));
+
+const sample = useSample();
 
 test("a new folder has no state, and its machine is empty", async () => {
   const { saved, machine, failures } = await openTestState(await temporaryFolder());
@@ -101,7 +104,7 @@ test("the file has exactly the records of the machine, for any commands and chec
       }
       await state.close();
     }),
-    { numRuns: 10 },
+    sample.runs(3, 30),
   );
 });
 

@@ -45,9 +45,9 @@ export class RepositoryCopy implements AsyncDisposable {
     return this.run("scripts/generate/main.ts", ...options);
   }
 
-  /** Type-checks the copy. */
+  /** Type-checks the copy. A second call checks only what has changed. */
   types(): Promise<Outcome> {
-    return this.run("node_modules/typescript/bin/tsc", "--noEmit");
+    return this.run("node_modules/typescript/bin/tsc", "--noEmit", "--incremental");
   }
 
   run(script: string, ...options: string[]): Promise<Outcome> {

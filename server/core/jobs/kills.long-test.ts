@@ -4,14 +4,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Layout } from "../storage/layout.ts";
 
 const LOAD = fileURLToPath(new URL("testing/load.ts", import.meta.url));
-/** `KILLS=50 npx vitest run server/core/jobs/kills.long-test.ts` kills more often. */
-const KILLS = Number(process.env["KILLS"] ?? 5);
-const SEED = Number(process.env["SEED"] ?? 1 + Math.floor(Math.random() * 1_000_000));
+const sample = useSample();
+const KILLS = sample.size(2, 50, "KILLS");
 
 function start(root: string, seed: number): { child: ChildProcess; lines: string[]; errors: () => string } {
   const child = spawn(process.execPath, [LOAD, root, String(seed)], { stdio: ["pipe", "pipe", "pipe"] });
@@ -27,13 +27,13 @@ function start(root: string, seed: number): { child: ChildProcess; lines: string
   return { child, lines, errors: () => errors.join("") };
 }
 
-test(`whenever the process is killed, changes, entries and effects happen once and in order (seed ${SEED})`, async () => {
+test("whenever the process is killed, changes, entries and effects happen once and in order", async () => {
   const root = await temporaryFolder();
-  const random = seededRandom(SEED);
+  const random = seededRandom(sample.seed);
   const committed: string[] = [];
   for (let kill = 0; kill < KILLS; kill++) {
-    const { child, lines, errors } = start(root, SEED + kill);
-    await expect.poll(() => lines.length + errors().length, { interval: 5 }).toBeGreaterThan(0);
+    const { child, lines, errors } = start(root, sample.seed + kill);
+    await expect.poll(() => lines.length + errors().length, { interval: 5 }).toBeGreaterThan(10);
     await delay(random(300));
     const exit = once(child, "exit");
     child.kill("SIGKILL");

@@ -4,18 +4,18 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 
 const SCHEDULE = fileURLToPath(new URL("testing/schedule.ts", import.meta.url));
-/** `KILLS=50 npx vitest run server/features/automations/kills.long-test.ts` kills more often. */
-const KILLS = Number(process.env["KILLS"] ?? 5);
-const SEED = Number(process.env["SEED"] ?? 1 + Math.floor(Math.random() * 1_000_000));
+const sample = useSample();
+const KILLS = sample.size(2, 50, "KILLS");
 
-test(`whenever the process is killed, each planned time has one run, and each run happens once (seed ${SEED})`, async () => {
+test("whenever the process is killed, each planned time has one run, and each run happens once", async () => {
   const root = await temporaryFolder();
-  const random = seededRandom(SEED);
+  const random = seededRandom(sample.seed);
   for (let kill = 0; kill < KILLS; kill++) {
     const child = spawn(process.execPath, [SCHEDULE, root], { stdio: ["pipe", "pipe", "pipe"] });
     onTestFinished(() => void child.kill("SIGKILL"));

@@ -2,22 +2,22 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Export, Import } from "../../../generated/gateway/types.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { archiveOf, sha256, tenantOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
-/** `KILL_STEPS=all` kills at each step in turn, and `KILL_SEED` chooses other ones. */
-const ALL = process.env["KILL_STEPS"] === "all";
-const SEED = Number(process.env["KILL_SEED"] ?? 1);
+const sample = useSample();
+const ALL = sample.isFull || process.env["KILL_STEPS"] === "all";
 const HOOK = new URL("testing/kill-at-step.js", import.meta.url).href;
 /** At least as many as an export and an import of the archive have. */
 const [EXPORT_STEPS, IMPORT_STEPS] = [18, 42];
 /** Between the moves of the sessions' folders. */
 const WHILE_MOVING = 6;
 
-const random = seededRandom(SEED);
+const random = seededRandom(sample.seed);
 const steps = ALL ? Array.from({ length: IMPORT_STEPS }, (_, index) => index + 1) : [WHILE_MOVING, 10 + random(IMPORT_STEPS - 20)];
 const archive = await archiveOf(await tenantOf(3));
 

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { HistoryMessage, SearchHit, Session } from "../../../generated/gateway/types.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { changeRows, readRows } from "../../test/fixtures/disk-state.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
@@ -8,13 +9,12 @@ import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { ask, PATIENT } from "./testing/searched-gateway.ts";
 
-/** `KILLS=30 npx vitest run server/features/search/kills.long-test.ts` kills more often. */
-const KILLS = Number(process.env["KILLS"] ?? 3);
-const SEED = Number(process.env["SEED"] ?? 21);
+const sample = useSample();
+const KILLS = sample.size(1, 30, "KILLS");
 
-test(`whenever the gateway is killed, the index ends up with each message of the logs once (seed ${SEED})`, async () => {
+test("whenever the gateway is killed, the index ends up with each message of the logs once", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
-  const random = seededRandom(SEED);
+  const random = seededRandom(sample.seed);
   const call = async <Body>(method: string, path: string, body?: object) => {
     const content = body === undefined ? {} : { body: JSON.stringify(body), headers: { "content-type": "application/json" } };
     const response = await fetch(`${gateway.url}/api/v1${path}`, { method, ...content });

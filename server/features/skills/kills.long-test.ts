@@ -3,12 +3,13 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { SkillContent, SkillPage } from "../../../generated/gateway/types.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { formOf, skillText, uploadSkill } from "./testing/skill-uploads.ts";
 
 /** Times after which the gateway is killed while it handles a request, in ms. */
-const KILLED_AFTER = [3, 15, 60];
+const KILLED_AFTER = useSample().oneIn(3, [3, 15, 60]);
 
 test("a gateway that is killed while skills change loses none, doubles none, and leaves no files behind", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { LOG_LEVEL: "fatal" } });

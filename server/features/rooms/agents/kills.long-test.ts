@@ -2,16 +2,16 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { RoomEventPage, RoomParticipantPage } from "../../../../generated/gateway/types.ts";
+import { useSample } from "../../../../scripts/test/sample.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 
-/** `KILLS=50 npx vitest run server/features/rooms/agents/kills.long-test.ts` kills more often. */
-const KILLS = Number(process.env["KILLS"] ?? 2);
-const SEED = Number(process.env["SEED"] ?? 1 + Math.floor(Math.random() * 1_000_000));
+const sample = useSample();
+const KILLS = sample.size(2, 20, "KILLS");
 
-test(`whenever the gateway is killed, an agent answers each event once (seed ${SEED})`, async () => {
-  const random = seededRandom(SEED);
+test("whenever the gateway is killed, an agent answers each event once", async () => {
+  const random = seededRandom(sample.seed);
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const call = async <Body>(path: string, body?: object): Promise<Body> => {
     const post = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };

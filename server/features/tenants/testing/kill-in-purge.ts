@@ -22,8 +22,8 @@ if (isMainThread) {
     const changes = await transact.call(this, statements);
     const done = (JSON.parse(String(steps)) as string[]).length;
     const random = seededRandom(Number(process.env["KILL_SEED"]) + done);
-    // The request that begins the purge gets its answer.
-    if (done > 0 && random(2) === 0) setTimeout(kill, random(MAX_MS));
+    // The request that begins the purge gets its answer, and the process that completes it stays.
+    if (state === "purging" && done > 0 && random(2) === 0) setTimeout(kill, random(MAX_MS));
     return changes;
   };
 }

@@ -1,7 +1,5 @@
-import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
+import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { RepositoryCopy } from "../../scripts/generate/test/repository-copy.ts";
 import { loadTraces } from "../runner/load-traces.ts";
 import { readSpec } from "../spec/spec.ts";
 import type { Json } from "../trace/format.ts";
@@ -142,34 +140,4 @@ test("the traces of the suite touch everything, but for what the exceptions name
   const covered = coverageOf(document, await loadTraces());
   expect(gapsIn(covered, exceptions)).toEqual([]);
   expect(await readFile(new URL("../coverage.md", import.meta.url), "utf8")).toBe(tableOf(covered, exceptions));
-});
-
-const MESSAGE = `
-/** Counts the files of the session's workspace. */
-@message
-@chapter("Files")
-@handledBy("files")
-@reply(FileList)
-@permission(Permission.sessionRead)
-@sessionScoped
-model CountFiles {
-  ...SessionMessage<"count_files">;
-}
-`;
-
-test("adding a message makes coverage fail until a trace exists", async () => {
-  await using copy = await RepositoryCopy.make("conformance", "packages/text-files");
-  const coverage = () => copy.run("conformance/coverage/main.ts");
-  expect(await coverage()).toMatchObject({ code: 0 });
-
-  await appendFile(copy.path("spec/gateway/client-messages.tsp"), MESSAGE);
-  expect(await copy.generate()).toMatchObject({ code: 0 });
-  expect(await coverage()).toEqual({ code: 1, output: expect.stringContaining("No trace exercises the message count_files.") });
-
-  const path = copy.path("conformance/traces/gateway-v1/files/count.ndjson");
-  await mkdir(dirname(path), { recursive: true });
-  const header = { trace: "Files are counted.", covers: ["WS-LIST-FILES-1"] };
-  const send = { on: "a", send: { type: "count_files", sessionId: "1" } };
-  await writeFile(path, [header, WS, send].map((line) => `${JSON.stringify(line)}\n`).join(""));
-  expect(await coverage()).toMatchObject({ code: 0 });
 });

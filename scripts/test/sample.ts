@@ -1,0 +1,64 @@
+import { spawnSync } from "node:child_process";
+import { relative } from "node:path";
+import { beforeAll, beforeEach } from "vitest";
+
+/** The part of a statistical suite that one run covers. */
+export class Sample {
+  /** Seed for the random choices of a test. */
+  readonly seed: number;
+  /** True if the whole suite runs. */
+  readonly isFull: boolean;
+  readonly #env: NodeJS.ProcessEnv;
+
+  /** @param env `SEED` replaces the seed of the commit, and `FULL=1` selects the whole suite */
+  constructor(env: NodeJS.ProcessEnv) {
+    this.#env = env;
+    this.seed = wholeNumber(env, "SEED") ?? seedOfCommit(env);
+    this.isFull = (wholeNumber(env, "FULL") ?? 0) > 0;
+  }
+
+  /** Returns the number of repetitions. @param variable overrides both numbers if it is set */
+  size(inSample: number, inFull: number, variable?: string): number {
+    return (variable === undefined ? null : wholeNumber(this.#env, variable)) ?? (this.isFull ? inFull : inSample);
+  }
+
+  /** Returns every nth item, from an offset that the seed selects. Any `n` consecutive seeds cover all items. */
+  oneIn<Item>(n: number, items: readonly Item[]): Item[] {
+    const step = Math.min(n, items.length);
+    return items.filter((_, index) => this.isFull || index % step === this.seed % step);
+  }
+
+  /** Returns the parameters of a property test. */
+  runs(inSample: number, inFull: number): { seed: number; numRuns: number } {
+    return { seed: this.seed, numRuns: this.size(inSample, inFull) };
+  }
+}
+
+/** Returns the sample of a test file. Prints its seed, and adds to each failure the command that repeats it. */
+export function useSample(): Sample {
+  const sample = new Sample(process.env);
+  const variables = `SEED=${sample.seed}${sample.isFull ? " FULL=1" : ""}`;
+  beforeAll(() => console.log(`Sample: ${variables}`));
+  beforeEach(({ task, onTestFailed }) => {
+    const message = `Repeat it with: ${variables} npx vitest run ${relative(process.cwd(), task.file.filepath)}`;
+    onTestFailed(() => void task.result?.errors?.push({ name: "Sample", message }));
+  });
+  return sample;
+}
+
+/** Returns the whole numbers from `start` up to, but not including, `end`. */
+export function range(start: number, end: number): number[] {
+  return Array.from({ length: end - start }, (_, index) => start + index);
+}
+
+/** Returns the first digits of the commit hash as a number. Without git, the seed changes daily. */
+function seedOfCommit(env: NodeJS.ProcessEnv): number {
+  const { status, stdout } = spawnSync("git", ["rev-parse", "HEAD"], { cwd: import.meta.dirname, env, encoding: "utf8" });
+  return status === 0 ? Number.parseInt(stdout.slice(0, 7), 16) : Math.floor(Date.now() / 86_400_000);
+}
+
+function wholeNumber(env: NodeJS.ProcessEnv, name: string): number | null {
+  const text = env[name] ?? "";
+  if (!/^\d*$/.test(text)) throw new Error(`${name} must be a whole number, but is "${text}".`);
+  return text === "" ? null : Number(text);
+}
