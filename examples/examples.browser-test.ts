@@ -7,9 +7,7 @@ import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { findings } from "../clients/console/e2e/accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "../clients/console/e2e/console-page.ts";
-import { shareBrowser } from "../clients/testing/browser.ts";
-
-const browser = shareBrowser();
+import { useBrowser } from "../clients/testing/browser.ts";
 
 /** Runs the command of an example's README. Returns a function that opens its page. */
 async function start(example: string): Promise<() => Promise<Page>> {
@@ -25,7 +23,7 @@ async function start(example: string): Promise<() => Promise<Page>> {
   for await (const line of createInterface(child.stdout)) {
     if (!line.startsWith("Open ")) continue;
     return async () => {
-      const { page, complaints } = await openConsole(await browser(), line.slice("Open ".length));
+      const { page, complaints } = await openConsole(await useBrowser(), line.slice("Open ".length));
       onTestFinished(async () => {
         expect(complaints).toEqual([]);
         await page.close();

@@ -1,8 +1,10 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { ROUTES } from "../../generated/gateway/routes.ts";
-import { startBrowser } from "../testing/browser.ts";
-import { GatewayProcess } from "../testing/gateway-process.ts";
+import { useBrowser } from "../testing/browser.ts";
+import { shareGateway } from "../testing/gateway-process.ts";
+
+const sharedGateway = shareGateway();
 
 /** Records a page's requests and errors. */
 function watched(page: Page) {
@@ -35,8 +37,8 @@ function contrastOf(element: Element, ground: Element): number {
 }
 
 test("the reference is readable on a phone and on a desk, light and dark, loads nothing from elsewhere, and complains of nothing", async () => {
-  const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const gateway = await sharedGateway();
+  const browser = await useBrowser();
   for (const colorScheme of ["light", "dark"] as const) {
     for (const width of [360, 1280]) {
       const page = await browser.newPage({ colorScheme, viewport: { width, height: 800 } });
@@ -56,8 +58,8 @@ test("the reference is readable on a phone and on a desk, light and dark, loads 
 });
 
 test("the reference is walked by keyboard: a page, its contents, a heading, a wide example", async () => {
-  const gateway = await GatewayProcess.start();
-  const page = await (await startBrowser()).newPage({ viewport: { width: 360, height: 800 } });
+  const gateway = await sharedGateway();
+  const page = await (await useBrowser()).newPage({ viewport: { width: 360, height: 800 } });
   await page.goto(`${gateway.url}/docs`);
   const focused = () => page.evaluate(() => document.activeElement?.textContent ?? "");
   const tabTo = async (text: string) => {
@@ -77,8 +79,8 @@ test("the reference is walked by keyboard: a page, its contents, a heading, a wi
 });
 
 test("the search finds messages, fields and close codes, and keeps the query for the way back", async () => {
-  const gateway = await GatewayProcess.start();
-  const page = await (await startBrowser()).newPage();
+  const gateway = await sharedGateway();
+  const page = await (await useBrowser()).newPage();
   const { complaints } = watched(page);
   await page.goto(`${gateway.url}/docs#search`);
   const results = page.locator("#search-results li");
@@ -102,8 +104,8 @@ test("the search finds messages, fields and close codes, and keeps the query for
 });
 
 test("/docs/rest shows every endpoint, loads nothing from elsewhere, and complains of nothing", async () => {
-  const gateway = await GatewayProcess.start();
-  const page = await (await startBrowser()).newPage();
+  const gateway = await sharedGateway();
+  const page = await (await useBrowser()).newPage();
   const { requested, complaints } = watched(page);
   await page.goto(`${gateway.url}/docs`);
   await page.getByRole("link", { name: "Try REST" }).click();

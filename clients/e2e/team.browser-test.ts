@@ -10,7 +10,7 @@ import type { AuditEntry } from "../../generated/gateway/types.ts";
 import { freePort } from "../../scripts/test/free-port.ts";
 import { CommandProcess } from "../cli/testing/command-process.ts";
 import { addAuthenticator, openConsole } from "../console/e2e/console-page.ts";
-import { startBrowser } from "../testing/browser.ts";
+import { useBrowser } from "../testing/browser.ts";
 
 const PASSWORD = "correct horse battery staple";
 
@@ -66,7 +66,7 @@ async function usePasskey(page: Page, url: string): Promise<void> {
 test("a team of three starts without an identity provider, and finds in the audit what it did", { timeout: 400_000 }, async () => {
   const folder = await mkdtemp(join(tmpdir(), "team-"));
   const { url, link } = await npmStart(folder);
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const env = { DIMINUENDO_URL: url, XDG_CONFIG_HOME: folder };
   const run = async (args: string[], token = "") => {
     const { code, output, errors } = await new CommandProcess(args, { env: { ...env, DIMINUENDO_TOKEN: token } }).result;

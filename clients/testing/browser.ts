@@ -1,7 +1,7 @@
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
-import { afterAll, onTestFinished } from "vitest";
+import { onTestFinished } from "vitest";
 
 /** Names of the browser's executable in different distributions. */
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
@@ -33,21 +33,16 @@ const DISTURBING_FEATURES = [
 /** An emulated GPU is slower than none. */
 const FLAGS = ["--disable-gpu", `--disable-features=${[...UNUSED_FEATURES, ...DISTURBING_FEATURES].join(",")}`];
 
-/** Starts a headless browser. It ends with the test. */
-export async function startBrowser(): Promise<Browser> {
-  const browser = await launch();
-  onTestFinished(() => browser.close());
-  return browser;
-}
+let shared: Browser | undefined;
 
-/** Returns a function that resolves with the one browser of a test file. It starts on the first call and ends after the last test. */
-export function shareBrowser(): () => Promise<Browser> {
-  let browser: Promise<Browser> | undefined;
-  afterAll(async () => (await browser)?.close());
-  return () => {
-    browser ??= launch();
-    return browser;
-  };
+/** Returns the headless browser of this process, which ends with it. The pages and profiles that a test opens end with the test. */
+export async function useBrowser(): Promise<Browser> {
+  if (!shared?.isConnected()) shared = await launch();
+  const browser = shared;
+  onTestFinished(async () => {
+    for (const context of browser.contexts()) await context.close();
+  });
+  return browser;
 }
 
 function launch(): Promise<Browser> {

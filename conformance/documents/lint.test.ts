@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { GENERATED, runScript } from "./testing/commands.ts";
 
 const REDOCLY = "node_modules/@redocly/cli/bin/cli.js";
@@ -16,7 +17,8 @@ test.each(OPENAPI)("Redocly has nothing to say of %s", async (path) => {
   expect(totals).toMatchObject({ errors: 0, warnings: 0, ignored: 0 });
 });
 
-test.each([...OPENAPI, ...documentsIn("asyncapi")])("Spectral has nothing to say of %s", async (path) => {
+// Each API has three dialects of one document, and Spectral takes ten times as long as Redocly.
+test.each([...useSample().oneIn(3, OPENAPI), ...documentsIn("asyncapi")])("Spectral has nothing to say of %s", async (path) => {
   const { code, stdout, stderr } = await runScript(
     SPECTRAL,
     "lint",

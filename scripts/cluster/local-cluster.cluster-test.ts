@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { findings } from "../../clients/console/e2e/accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "../../clients/console/e2e/console-page.ts";
-import { startBrowser } from "../../clients/testing/browser.ts";
+import { useBrowser } from "../../clients/testing/browser.ts";
 import { startWaitingTurn } from "../../server/features/gateways/testing/waiting-turn.ts";
 import { TestClient } from "../../server/test/fixtures/test-client.ts";
 
@@ -25,7 +25,7 @@ test("npm run cluster starts gateways, the console shows where the session of a 
     await expect.poll(() => output).toMatch(pattern);
     return pattern.exec(output)?.[1] ?? "";
   };
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const url = await printed(/^Console +(\S+)\n/m);
   const folder = await printed(/^Logs +(.+)\n/m);
   await startWaitingTurn(await TestClient.connect(url));

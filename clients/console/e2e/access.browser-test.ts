@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
 import { PASSWORD, type Person, shareIdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { type ConsolePage, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 const gateway = shareIdentityGateway();
-const browser = shareBrowser();
 
 let joined: Promise<Person> | undefined;
 
@@ -22,16 +21,13 @@ async function openAs({ url, cookies }: Person, path: string): Promise<ConsolePa
     cookies: [...cookies].map(([name, value]) => ({ name, value, ...attributes })),
     origins: [{ origin: url, localStorage: [{ name: "tenant", value: "main" }] }],
   };
-  return openConsole(await browser(), url + path, { storageState, reducedMotion: "reduce" });
+  return openConsole(await useBrowser(), url + path, { storageState, reducedMotion: "reduce" });
 }
 
 /** Expects that a page fits on a phone, and that axe finds nothing in both themes. */
 async function expectGoodPage({ page }: ConsolePage): Promise<void> {
   const viewport = page.viewportSize();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), `${page.url()}, ${colorScheme}`).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page), page.url()).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   if (viewport !== null) await page.setViewportSize(viewport);
@@ -50,7 +46,7 @@ test("a colleague joins by the link that an owner hands on, gets another role, a
   await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("button", { name: "Withdraw the invitation for grace@example.com" }).waitFor();
 
-  const joining = await openConsole(await browser(), link);
+  const joining = await openConsole(await useBrowser(), link);
   await joining.page.getByLabel("Name").fill("Grace");
   await joining.page.getByLabel("Email address").fill("grace@example.com");
   await joining.page.getByLabel("New password").fill(PASSWORD);

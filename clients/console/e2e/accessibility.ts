@@ -2,14 +2,24 @@ import axe from "axe-core";
 import type { Page } from "playwright-core";
 
 /** Returns what axe finds on a page, once nothing appears or moves any more: what is half transparent has too little contrast. */
-export async function findings(page: Page): Promise<string[]> {
+export async function findings(page: Page, options: axe.RunOptions = {}): Promise<string[]> {
   await page.evaluate(async () => {
     const ending = document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY);
     await Promise.allSettled(ending.map(({ finished }) => finished));
   });
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(() =>
-    (globalThis as unknown as { axe: typeof axe }).axe.run(document, { resultTypes: ["violations"] }),
+  if (await page.evaluate(() => !("axe" in globalThis))) await page.evaluate(axe.source);
+  const { violations } = await page.evaluate(
+    (options) => (globalThis as unknown as { axe: typeof axe }).axe.run(document, { ...options, resultTypes: ["violations"] }),
+    options,
   );
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 200)).join(" | ")}`);
+}
+
+/** Returns what axe finds in the light and the dark theme, which differ in their colours only. Leaves the page dark. */
+export async function findingsInBothThemes(page: Page): Promise<string[]> {
+  await page.emulateMedia({ colorScheme: "light" });
+  const light = await findings(page);
+  await page.emulateMedia({ colorScheme: "dark" });
+  const dark = await findings(page, { runOnly: ["color-contrast", "link-in-text-block"] });
+  return [...light, ...dark.map((finding) => `dark theme, ${finding}`)];
 }

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identity-gateway.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { addAuthenticator, DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("the first owner joins by the printed link, adds a passkey, and signs in with it", { timeout: 400_000 }, async () => {
   const gateway = await IdentityGateway.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/join#${gateway.ownerToken}`);
   const checkLayout = async () => {
     for (const colorScheme of ["light", "dark"] as const) {

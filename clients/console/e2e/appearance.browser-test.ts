@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 const gateway = shareGateway();
@@ -26,7 +26,7 @@ test("every page is accessible in both themes, and fits on a phone and on a desk
   const finished = await sessionOf(client, "/hello Ada", true);
   const waiting = await sessionOf(client, "Write a greeting", false);
   client.close();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const pages: [path: string, ready: string][] = [
     ["/", "Needs you"],
     [`/s/${waiting}`, "May the agent do this?"],
@@ -36,17 +36,15 @@ test("every page is accessible in both themes, and fits on a phone and on a desk
     ["/settings", "Appearance"],
     ["/operations", "The gateway is ready"],
   ];
-  for (const colorScheme of ["light", "dark"] as const) {
-    for (const viewport of [DESK, PHONE]) {
-      const { page, complaints } = await openConsole(browser, url, { colorScheme, viewport, hasTouch: viewport === PHONE });
-      for (const [path, ready] of pages) {
-        await page.goto(url + path);
-        await page.getByText(ready).or(page.getByLabel(ready)).first().waitFor({ state: "attached" });
-        await expectNoOverflow(page);
-        expect(await findings(page), `${path}, ${colorScheme}, ${viewport.width} px`).toEqual([]);
-      }
-      expect(complaints).toEqual([]);
-      await page.context().close();
+  for (const viewport of [DESK, PHONE]) {
+    const { page, complaints } = await openConsole(browser, url, { viewport, hasTouch: viewport === PHONE });
+    for (const [path, ready] of pages) {
+      await page.goto(url + path);
+      await page.getByText(ready).or(page.getByLabel(ready)).first().waitFor({ state: "attached" });
+      await expectNoOverflow(page);
+      expect(await findingsInBothThemes(page), `${path}, ${viewport.width} px`).toEqual([]);
     }
+    expect(complaints).toEqual([]);
+    await page.context().close();
   }
 });

@@ -1,13 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 const gateway = shareGateway();
-const browser = shareBrowser();
 
 test("an auditor finds a change, sees what differs, and new entries as they are written", async () => {
   const { url } = await gateway();
@@ -18,7 +17,7 @@ test("an auditor finds a change, sees what differs, and new entries as they are 
   await client.manageMembers({ action: "set_role", userId: "jonas", role: "admin" });
   await rest.sessions.create({ body: { agentType: "echo", name: "<b>Review</b>" } });
 
-  const { page, complaints } = await openConsole(await browser(), `${url}/settings/audit`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings/audit`);
   const entries = page.locator(".entry");
   await entries.getByText("<b>Review</b>").waitFor();
   await page.getByRole("searchbox", { name: "Search", exact: true }).fill("role jonas");
@@ -33,10 +32,7 @@ test("an auditor finds a change, sees what differs, and new entries as they are 
   await page.keyboard.press("Enter");
   const row = page.getByRole("row", { name: "role viewer admin" });
   await row.waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
 

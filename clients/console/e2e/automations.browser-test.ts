@@ -1,19 +1,15 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-const browser = shareBrowser();
 const gateway = shareGateway();
 
 /** Checks a page in both themes, and on a phone. */
 async function inspect(page: Page): Promise<void> {
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), `${page.url()} ${colorScheme}`).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page), page.url()).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.setViewportSize(DESK);
@@ -21,7 +17,7 @@ async function inspect(page: Page): Promise<void> {
 
 async function open(path: string) {
   const { url } = await gateway();
-  return openConsole(await browser(), `${url}/${path}`, { reducedMotion: "reduce", timezoneId: "Europe/Vienna" });
+  return openConsole(await useBrowser(), `${url}/${path}`, { reducedMotion: "reduce", timezoneId: "Europe/Vienna" });
 }
 
 test("a workflow is made from an example, runs, and continues when a person approves it", async () => {

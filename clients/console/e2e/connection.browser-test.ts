@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { startRelay } from "../../testing/tcp-relay.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
@@ -7,7 +7,7 @@ import { openConsole, waitUntilRead } from "./console-page.ts";
 test("a proxy that goes silent or drops the connection costs neither a message nor an event", async () => {
   const gateway = await GatewayProcess.start();
   const proxy = await startRelay(gateway.url);
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page } = await openConsole(browser, proxy.url);
   await page.getByRole("textbox", { name: "Describe a task" }).fill("/hello Ada");
   await page.keyboard.press("Enter");

@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 
@@ -28,7 +28,7 @@ async function conversationOf(page: Page): Promise<string> {
 
 test("two people change the queue of a session, and both see it at once", async () => {
   const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const ada = await openConsole(browser, gateway.url);
   await startTask(ada.page, "/hello Ada");
   const eve = await openConsole(browser, ada.page.url());
@@ -83,7 +83,7 @@ async function idsOf(gateway: GatewayProcess, list: "files" | "sessions"): Promi
 
 test("an image stays with its draft and its prompt, also when the turn is run again or rewound", async () => {
   const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, gateway.url);
   const attachImage = () => page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PNG });
   const remove = page.getByRole("button", { name: "Remove dot.png" });
@@ -128,7 +128,7 @@ test("an image stays with its draft and its prompt, also when the turn is run ag
 
 test("a turn that is rewound leaves the page, and its prompt can be changed", async () => {
   const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, gateway.url);
   await page.getByLabel("Agent", { exact: true }).selectOption("echo");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("first");
@@ -149,7 +149,7 @@ test("a turn that is rewound leaves the page, and its prompt can be changed", as
 
 test("a gateway that is killed in the middle of a turn and returns leaves the page as a new one would be", async () => {
   const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page } = await openConsole(browser, gateway.url);
   await startTask(page, "/hello Ada");
   await page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PNG });

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { IdentityGateway, PASSWORD, Person } from "../../../server/test/fixtures/identity-gateway.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
 
 test("a device is allowed only after a recent sign-in, which the page asks for", { timeout: 400_000 }, async () => {
   const gateway = await IdentityGateway.start();
   await gateway.owner();
   const { body: device } = await new Person(gateway.url).auth("device/code", { client_id: "diminuendo-cli" });
-  const { page } = await openConsole(await startBrowser(), `${gateway.url}/device?user_code=${device.user_code}`);
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/device?user_code=${device.user_code}`);
   const signIn = async () => {
     await page.getByLabel("Email address").fill("ada@example.com");
     await page.getByLabel("Password").fill(PASSWORD);

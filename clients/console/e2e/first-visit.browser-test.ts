@@ -1,6 +1,6 @@
 import type { Browser, Page, WebSocketRoute } from "playwright-core";
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { DESK, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
@@ -20,7 +20,7 @@ async function startTask(page: Page, prompt: string): Promise<void> {
 const openedOn = async (browser: Browser, viewport: typeof DESK) => openConsole(browser, (await gateway()).url, { viewport });
 
 test("a first visit leads to a finished turn by keyboard alone, with its permission and its question answered", async () => {
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openedOn(browser, DESK);
   // The text field has the focus, so that a new user can simply type.
   await page.waitForFunction(() => document.activeElement?.tagName === "TEXTAREA");
@@ -47,7 +47,7 @@ test("a first visit leads to a finished turn by keyboard alone, with its permiss
 });
 
 test("a permission is answered from the list of a phone, and the page of a colleague follows", async () => {
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const desk = await openedOn(browser, DESK);
   await startTask(desk.page, "/hello Grace");
   await desk.page.getByRole("region", { name: "May the agent do this?" }).waitFor();
@@ -85,7 +85,7 @@ test("a permission is answered from the list of a phone, and the page of a colle
 });
 
 test("text that tries to be HTML stays text, and a link that is a script is none", async () => {
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openedOn(browser, DESK);
   await page.getByLabel("Agent").selectOption("echo");
   const prompt = "<img src=x onerror=alert(1)> [run](javascript:alert(1)) **bold** <script>alert(1)</script>";
@@ -99,7 +99,7 @@ test("text that tries to be HTML stays text, and a link that is a script is none
 });
 
 test("an archived session is found by its name and in the list, and continues when it is unarchived", async () => {
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openedOn(browser, DESK);
   await page.getByLabel("Agent").selectOption("echo");
   await startTask(page, "Put the lighthouse away");
@@ -120,7 +120,7 @@ test("an archived session is found by its name and in the list, and continues wh
 });
 
 test("a session whose log was replaced says so at its end, where people read", async () => {
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page } = await openedOn(browser, DESK);
   await page.getByLabel("Agent").selectOption("echo");
   await startTask(page, "Hello");

@@ -3,15 +3,13 @@ import { expect, test } from "vitest";
 import { entriesOf } from "../../../server/features/import-export/testing/archives.ts";
 import { CLAUDE } from "../../../server/features/import-export/testing/conversations.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 test("a person checks a file, imports it, and downloads an archive with its session", async () => {
   const gateway = await startTestGateway();
-  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/settings/export`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/export`, { reducedMotion: "reduce" });
   const buffer = Buffer.from(JSON.stringify([CLAUDE, "other"]));
   await page.locator("input[type=file]").setInputFiles({ name: "conversations.json", mimeType: "application/json", buffer });
   await page.getByText("Would import 1 session.").waitFor();
@@ -28,10 +26,7 @@ test("a person checks a file, imports it, and downloads an archive with its sess
   expect(Object.values(await entriesOf(await readFile(await download.path()))).join()).toContain("Name a prime");
   await page.getByText("1 error").click();
   await page.getByText("conversations.json:2").waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.getByRole("link", { name: "Open the session" }).click();

@@ -1,16 +1,14 @@
 import { expect, test } from "vitest";
 import { MockSlack } from "../../../server/features/integrations/slack/testing/mock-slack.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 test("an owner connects Slack, sees the account, and disconnects it", async () => {
   const slack = await MockSlack.start();
   const gateway = await startTestGateway({ config: { integrationNetworks: ["127.0.0.1"] } });
-  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/settings/integrations`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/integrations`, { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Connect Slack" }).click();
   const dialog = page.getByRole("dialog", { name: "Connect Slack" });
   await dialog.getByLabel("App-level token").fill("xapp-1");
@@ -18,10 +16,7 @@ test("an owner connects Slack, sees the account, and disconnects it", async () =
   await dialog.locator("select[name=agentType]").selectOption("Echo");
   await dialog.getByText("More settings").click();
   await dialog.getByLabel("URL of the API").fill(slack.url);
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await dialog.getByRole("button", { name: "Connect" }).click();

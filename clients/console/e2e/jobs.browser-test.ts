@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { changeJob, storeJob } from "../../../server/test/fixtures/stored-job.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("the page shows what runs and what has failed, and runs it again", async () => {
   const gateway = await GatewayProcess.start();
-  const { page, complaints } = await openConsole(await startBrowser(), `${gateway.url}/settings/jobs`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/jobs`, { reducedMotion: "reduce" });
   await page.getByText("There are no jobs.").waitFor();
   const store = (type: string, columns: Parameters<typeof changeJob>[3]) => {
     const id = storeJob(gateway.dataDir, "dev", { type, userId: "jonas" });
@@ -21,10 +21,7 @@ test("the page shows what runs and what has failed, and runs it again", async ()
   // The page notices by itself.
   await page.getByText("Copying sessions").waitFor();
   expect(await page.getByRole("progressbar", { name: "Progress of Tenant: export" }).getAttribute("value")).toBe("0.4");
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
 

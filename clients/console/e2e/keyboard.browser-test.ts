@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole } from "./console-page.ts";
@@ -18,7 +18,7 @@ test("sessions are found, opened and stopped without a mouse", async () => {
     if (name === "Oldest") await client.runTurn({ sessionId: session.id, text: "/hello Ada" });
   }
   client.close();
-  const { page, complaints } = await openConsole(await startBrowser(), `${url}/settings`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings`);
   await page.getByRole("link", { name: "Café menu" }).waitFor();
 
   // The session that waits is first in the list, then the latest.
@@ -82,7 +82,7 @@ test("Alt with the arrow keys reaches each turn, also those that are too short t
   const { session } = await client.createSession({ agentType: "echo" });
   for (const text of ["one", "two", "three"]) await client.runTurn({ sessionId: session.id, text, whenBusy: "queue" });
   client.close();
-  const { page } = await openConsole(await startBrowser(), `${url}/s/${session.id}`);
+  const { page } = await openConsole(await useBrowser(), `${url}/s/${session.id}`);
   await page.locator(".turn").nth(2).waitFor();
   const focused = () => page.evaluate(() => document.activeElement?.closest(".turn")?.querySelector("h2")?.textContent ?? "none");
   const reached: string[] = [];

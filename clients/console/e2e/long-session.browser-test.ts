@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole } from "./console-page.ts";
@@ -29,7 +29,7 @@ test("a long session opens at its end, and shows the rest as people scroll up, w
   for (let turn = 1; turn <= TURNS; turn++) await (await joined.runTurn(`tools 30 3 ${turn}`)).ended;
   client.close();
 
-  const { page, complaints } = await openConsole(await startBrowser(), url);
+  const { page, complaints } = await openConsole(await useBrowser(), url);
   let isRejected = true;
   await page.routeWebSocket(/\/ws$/, (socket) => {
     const gateway = socket.connectToServer();
@@ -68,7 +68,7 @@ test("a long session opens at its end, and shows the rest as people scroll up, w
 
 test("a text of 2,000 words a second stays at its end, and is whole when it is done", async () => {
   const { url } = await startGateway();
-  const { page, complaints } = await openConsole(await startBrowser(), url);
+  const { page, complaints } = await openConsole(await useBrowser(), url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("text 6000 2000");
   await page.keyboard.press("Enter");
@@ -84,7 +84,7 @@ test("a turn of thousands of steps keeps its end on the page, and people get the
   timeout: 400_000,
 }, async () => {
   const { url } = await startGateway();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("tools 1000 1");
@@ -111,7 +111,7 @@ test("a turn of thousands of steps keeps its end on the page, and people get the
 
 test("of a long output, the page has the end, and saves the whole", async () => {
   const { url } = await startGateway();
-  const { page, complaints } = await openConsole(await startBrowser(), url);
+  const { page, complaints } = await openConsole(await useBrowser(), url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("print 100000");
   await page.keyboard.press("Enter");

@@ -3,12 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type Step, startModelEndpoint } from "../../../server/agents/model/testing/model-endpoint.ts";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 const KEY = "sk-of-the-newcomer";
 const call = (id: string, name: string, input: object): Step => ({ call: id, name, input: JSON.stringify(input) });
@@ -34,7 +32,7 @@ test("a newcomer with one key tests the agent, gives it a task, and finds everyt
   await writeFile(agentsFile, JSON.stringify({ assistant: entry }));
   const gateway = await GatewayProcess.start({ AGENTS_FILE: agentsFile, MY_KEY: KEY });
   try {
-    const { page } = await openConsole(await browser(), `${gateway.url}/settings/agents`);
+    const { page } = await openConsole(await useBrowser(), `${gateway.url}/settings/agents`);
     const testButton = page.getByRole("button", { name: "Test Assistant" });
     await testButton.click();
     await page.getByText(/key/i).and(page.locator(".bad")).waitFor();
@@ -42,10 +40,7 @@ test("a newcomer with one key tests the agent, gives it a task, and finds everyt
     accepted = KEY;
     await testButton.click();
     await page.getByText("Works.").waitFor();
-    for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme });
-      expect(await findings(page)).toEqual([]);
-    }
+    expect(await findingsInBothThemes(page)).toEqual([]);
     const size = page.viewportSize() ?? PHONE;
     await page.setViewportSize(PHONE);
     await expectNoOverflow(page);

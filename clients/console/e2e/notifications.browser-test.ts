@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole } from "./console-page.ts";
 
 test("a hidden page notifies of a request, and a tap on the notification opens its session", async () => {
   const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await page.getByRole("switch", { name: "Notify me when an agent needs me" }).check();
   await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identity-gateway.ts";
 import { startMailServer } from "../../../server/test/fixtures/mail-server.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("somebody without an invitation creates an account, and continues after opening the link in the email", {
@@ -11,7 +11,7 @@ test("somebody without an invitation creates an account, and continues after ope
   mail.accept();
   const gateway = await IdentityGateway.start({ SMTP_URL: mail.url, SIGN_UP: "open" });
   await gateway.owner();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/sign-in`);
   await page.getByRole("link", { name: "Create account" }).click();
   await page.getByLabel("Name").fill("Mia");

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
 
 test("behind a proxy that blocks the metrics, the page says so and still shows the dependencies", async () => {
   const gateway = await GatewayProcess.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page } = await openConsole(browser, gateway.url);
   let answer = { status: 403, body: "Forbidden" };
   await page.route("**/metrics", (route) => route.fulfill(answer));
@@ -23,7 +23,7 @@ test("behind a proxy that blocks the metrics, the page says so and still shows t
 
 test("below a path, the console and its links to the documentation work", async () => {
   const gateway = await GatewayProcess.start({ PUBLIC_URL: "http://127.0.0.1/gateway" });
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const context = await browser.newContext();
   const page = await context.newPage();
   const below = `${gateway.url}/gateway/`;

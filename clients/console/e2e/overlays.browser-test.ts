@@ -1,14 +1,13 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 import { SignInIssuer } from "./sign-in-issuer.ts";
 
 const gateway = shareGateway();
-const THEMES = ["light", "dark"] as const;
 
 /** Parts of a session's page that are not there at first, and how people get to them. */
 const OPENED: readonly [part: string, open: (page: Page) => Promise<void>][] = [
@@ -53,32 +52,26 @@ test("questions, the queue and everything that opens over a page are accessible 
   }
   await client.runTurn({ sessionId: session.id, text: "/plan one", whenBusy: "queue" });
   client.close();
-  const browser = await startBrowser();
-  for (const colorScheme of THEMES) {
-    const { page, complaints } = await openConsole(browser, `${url}/s/${session.id}`, { colorScheme, reducedMotion: "reduce" });
-    const question = page.getByRole("region", { name: "Whom should the program greet?" });
-    for (const [part, open] of OPENED) {
-      await question.waitFor();
-      await open(page);
-      expect(await findings(page), `${part}, ${colorScheme}`).toEqual([]);
-      await page.reload();
-    }
-    expect(complaints).toEqual([]);
-    await page.context().close();
+  const browser = await useBrowser();
+  const { page, complaints } = await openConsole(browser, `${url}/s/${session.id}`, { reducedMotion: "reduce" });
+  const question = page.getByRole("region", { name: "Whom should the program greet?" });
+  for (const [part, open] of OPENED) {
+    await question.waitFor();
+    await open(page);
+    expect(await findingsInBothThemes(page), part).toEqual([]);
+    await page.reload();
   }
+  expect(complaints).toEqual([]);
 });
 
 test("the sign-in is accessible in both themes, with a token and at the issuer", async () => {
   const issuer = await SignInIssuer.start();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const production = { DEV_MODE: "false", HOST: "127.0.0.1", AUTH_URL: issuer.url, AUTH_AUDIENCE: "console" };
   for (const env of [production, { ...production, AUTH_CLIENT_ID: "console" }]) {
     const { url } = await GatewayProcess.start(env);
-    for (const colorScheme of THEMES) {
-      const { page } = await openConsole(browser, url, { colorScheme });
-      await page.getByRole("dialog", { name: "Sign in" }).waitFor();
-      expect(await findings(page), `${colorScheme}, ${Object.keys(env).length} variables`).toEqual([]);
-      await page.context().close();
-    }
+    const { page } = await openConsole(browser, url);
+    await page.getByRole("dialog", { name: "Sign in" }).waitFor();
+    expect(await findingsInBothThemes(page), `${Object.keys(env).length} variables`).toEqual([]);
   }
 });

@@ -1,7 +1,7 @@
 import type { CDPSession, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { type ReceivedPush, TestPushService } from "../../../server/features/notifications/testing/push-service.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { findings } from "./accessibility.ts";
@@ -46,7 +46,7 @@ function shownOn(page: Page) {
 test("a browser registers for push messages, and the button of one answers an agent, which clears all notifications", async () => {
   const push = await TestPushService.start();
   const gateway = await GatewayProcess.start({ REMINDER_SECONDS: "1", WEBHOOK_ALLOW: "127.0.0.1" });
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await usePushService(page, push);
   await page.getByRole("switch", { name: "Push messages in this browser" }).check();

@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
 import { GITHUB_TOKEN, MockGithub } from "../../../server/test/fixtures/mock-github.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 /** A console whose tenant is connected to GitHub. */
 async function open() {
@@ -17,7 +15,7 @@ async function open() {
     expect((await gateway.request(method, `/api/v1${path}`, { body })).ok).toBe(true);
   await api("PUT", "/integrations/github", { token: GITHUB_TOKEN, url: github.apiUrl });
   await api("POST", "/github/repositories/acme/website/issues", { title: "The login fails", body: "Once a day." });
-  return { github, gateway, ...(await openConsole(await browser(), gateway.url, { reducedMotion: "reduce" })) };
+  return { github, gateway, ...(await openConsole(await useBrowser(), gateway.url, { reducedMotion: "reduce" })) };
 }
 
 test("a person begins a session with an issue of a repository, and creates a pull request from it", async () => {
@@ -26,11 +24,8 @@ test("a person begins a session with an issue of a repository, and creates a pul
   await page.getByRole("button", { name: "No repository" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Find a repository").fill("WEB");
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    await dialog.getByRole("button", { name: "acme/website" }).waitFor();
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  await dialog.getByRole("button", { name: "acme/website" }).waitFor();
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await dialog.getByRole("button", { name: "acme/billing" }).waitFor({ state: "detached" });
   await dialog.getByRole("button", { name: "acme/website" }).click();
   await page.setViewportSize(PHONE);
@@ -66,10 +61,7 @@ test("a project names the agent and the repository of its new tasks", async () =
   expect(await findings(page)).toEqual([]);
   await dialog.getByRole("button", { name: "Create a project" }).click();
   await page.getByText("Echo · acme/billing@main").waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.getByRole("button", { name: "New task in Login" }).click();

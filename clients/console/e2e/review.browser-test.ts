@@ -1,12 +1,11 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole } from "./console-page.ts";
 
 const gateway = shareGateway();
-const browser = shareBrowser();
 
 /** Answers the browser's next question for a confirmation. */
 const agree = (page: Page) => page.once("dialog", (dialog) => void dialog.accept());
@@ -22,7 +21,7 @@ test("a reviewer quotes a line, restores a version, and rewinds the last turn", 
       if (event.type === "permission_requested") await joined.answer(event.requestId, { optionId: "allow" });
     }
   }
-  const { page, complaints } = await openConsole(await browser(), `${url}/s/${session.id}/changes`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${url}/s/${session.id}/changes`);
   await page.getByRole("button", { name: /^Line 1: / }).click();
   const field = page.getByRole("textbox", { name: "What should the agent do?" });
   expect(await field.inputValue()).toMatch(/^`hello\.mjs:1`\n> /);
@@ -50,7 +49,7 @@ test("a reviewer quotes a line, restores a version, and rewinds the last turn", 
 
 test("without accounts at the gateway, members are added by their user ID, once", async () => {
   const { url } = await gateway();
-  const { page, complaints } = await openConsole(await browser(), `${url}/settings/members`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings/members`);
   await page.getByText("The only owner.").waitFor();
   expect(await page.getByLabel(/^Role of/).count()).toBe(0);
   const add = async () => {
@@ -68,7 +67,7 @@ test("without accounts at the gateway, members are added by their user ID, once"
 
 test("settings undo a change", async () => {
   const { url } = await gateway();
-  const { page, complaints } = await openConsole(await browser(), `${url}/settings`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings`);
   await page.getByRole("textbox", { name: "Key" }).fill("review");
   await page.getByRole("textbox", { name: "Value" }).fill("twice");
   await page.getByRole("textbox", { name: "Value" }).press("Enter");

@@ -1,16 +1,14 @@
 import { expect, test } from "vitest";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 test("a member creates a room with an agent, talks in it, changes it and deletes it", async () => {
   const gateway = await startTestGateway();
   await (await gateway.connect()).ask({ type: "manage_members", action: "add", userId: "bob", role: "member" });
   const stored = async () => (await gateway.request("GET", "/api/v1/rooms/help-desk")).json();
-  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/rooms`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/rooms`, { reducedMotion: "reduce" });
   await page.getByText("There are no rooms yet.").waitFor();
   await page.getByRole("link", { name: "New room" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Help desk");

@@ -1,10 +1,8 @@
 import { expect, test } from "vitest";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 test("one key finds an old message and opens its turn; the page of all results filters them", async () => {
   const gateway = await startTestGateway();
@@ -14,7 +12,7 @@ test("one key finds an old message and opens its turn; the page of all results f
   for (let turn = 0; turn < 24; turn++) {
     await client.runTurn(sessionId, turn === 2 ? "Why does <b>createReadStream</b> hang on the upload?" : `Step ${turn} of the upload`);
   }
-  const { page, complaints } = await openConsole(await browser(), gateway.url, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), gateway.url, { reducedMotion: "reduce" });
   await page.getByRole("link", { name: "Release notes" }).first().waitFor();
   await page.keyboard.press("Control+k");
   const field = page.getByRole("dialog").getByRole("combobox");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { ConfigClient, DiminuendoClient, type Permission, RestClient } from "../../typescript/src/index.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
@@ -21,7 +21,7 @@ const severalIssuers = (first: SignInIssuer, acme: SignInIssuer) => ({
 test("people sign in at the issuer and return to the page that they had opened; the token is nowhere but in memory", async () => {
   const issuer = await SignInIssuer.start();
   const gateway = await GatewayProcess.start({ ...production(issuer), AUTH_CLIENT_ID: "console" });
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings`);
   await page.getByRole("dialog", { name: "Sign in" }).getByRole("button", { name: "Sign in" }).click();
   await page.getByText("ada@example.com · acme · Owner").waitFor();
@@ -35,7 +35,7 @@ test("people sign in at the issuer and return to the page that they had opened; 
 test("people choose among several issuers", async () => {
   const [first, acme] = [await SignInIssuer.start(), await SignInIssuer.start()];
   const gateway = await GatewayProcess.start(severalIssuers(first, acme));
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings`);
   await page.getByRole("button", { name: "Sign in with acme" }).click();
   await page.getByText("ada@example.com · acme · Owner").waitFor();
@@ -50,7 +50,7 @@ test("an invited person signs in at one of several issuers, and is a member on t
   const setRole = (permissions: Permission[]) => rest.roles.write({ name: "support", body: { permissions } });
   await setRole(["session:read"]);
   const invite = async (email: string) => (await rest.invitations.create({ body: { role: "support", email } })).body;
-  const browser = await startBrowser();
+  const browser = await useBrowser();
 
   const { page: other } = await openConsole(browser, (await invite("grace@example.com")).link);
   await other.getByText("You are invited.").waitFor();
@@ -82,7 +82,7 @@ test("without a client ID people enter a token, and are told when it is not acce
   await owner.connect();
   await owner.manageMembers({ action: "add", userId: "eve", role: "viewer" });
   owner.close();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, gateway.url);
   const dialog = page.getByRole("dialog", { name: "Sign in" });
   const field = dialog.getByLabel("Access token");
@@ -99,7 +99,7 @@ test("without a client ID people enter a token, and are told when it is not acce
 test("the page of a session waits for a sign-in, and keeps the conversation when the token expires", async () => {
   const issuer = await SignInIssuer.start();
   const gateway = await GatewayProcess.start(production(issuer));
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const post = async (path: string, body: object) => {
     const headers = { authorization: `Bearer ${await issuer.token()}`, "content-type": "application/json" };
     return (await fetch(`${gateway.url}/api/v1/${path}`, { method: "POST", headers, body: JSON.stringify(body) })).json();
@@ -142,7 +142,7 @@ test("two people in one session see who has asked, answered and guided", async (
   await owner.connect();
   await owner.manageMembers({ action: "add", userId: "eve", role: "member" });
   owner.close();
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const signedIn = async (url: string, userId: string) => {
     const opened = await openConsole(browser, url);
     const dialog = opened.page.getByRole("dialog", { name: "Sign in" });

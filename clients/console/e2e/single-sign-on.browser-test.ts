@@ -6,7 +6,7 @@ import { CLIENT, CompanyProvider } from "../../../server/test/fixtures/company-p
 import { IdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
 import { operator } from "../../../server/test/fixtures/operator-command.ts";
 import { CommandProcess } from "../../cli/testing/command-process.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("an owner sets up single sign-on as the manual says, and people sign in by a button", { timeout: 400_000 }, async () => {
@@ -35,7 +35,7 @@ test("an owner sets up single sign-on as the manual says, and people sign in by 
   ).result;
   expect([code, errors]).toEqual([0, expect.stringContaining("People of acme.example can sign in there")]);
 
-  const browser = await startBrowser();
+  const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/sign-in`);
   await page.getByRole("button", { name: "Continue with Acme" }).waitFor();
   await page.setViewportSize(PHONE);

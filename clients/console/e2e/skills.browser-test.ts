@@ -2,9 +2,9 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { findings } from "./accessibility.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 const TEXT = "---\nname: pdf\ndescription: Reads PDF files.\n---\n# Read it\n\n<img src=x onerror=alert(1)> Run `scripts/read.sh`.\n";
@@ -15,7 +15,7 @@ test("a skill is uploaded as a folder, read, and switched on for the tenant and 
   await writeFile(join(folder, "SKILL.md"), TEXT);
   await writeFile(join(folder, "scripts", "read.sh"), "#!/bin/sh\n");
   const gateway = await GatewayProcess.start();
-  const { page, complaints } = await openConsole(await startBrowser(), `${gateway.url}/settings/skills`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/skills`, { reducedMotion: "reduce" });
   await page.getByText("There are no skills yet.").waitFor();
   await page.getByLabel("Upload a folder").and(page.locator("input")).setInputFiles(folder);
   await page.getByRole("switch", { name: "Use pdf" }).check();
@@ -23,10 +23,7 @@ test("a skill is uploaded as a folder, read, and switched on for the tenant and 
   await page.getByRole("heading", { name: "Read it" }).waitFor();
   await page.getByText("<img src=x onerror=alert(1)>").waitFor();
   await page.getByText("scripts/read.sh").last().waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
 

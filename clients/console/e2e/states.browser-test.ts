@@ -1,13 +1,13 @@
 import type { WebSocketRoute } from "playwright-core";
 import { expect, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { ConfigClient, DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 
 test("a page shows its frame at once, grey lines while the gateway does not answer, and then tasks to try", async () => {
   const gateway = await GatewayProcess.start();
-  const { page } = await openConsole(await startBrowser(), gateway.url);
+  const { page } = await openConsole(await useBrowser(), gateway.url);
   const silent: WebSocketRoute[] = [];
   let isSilent = true;
   await page.routeWebSocket(/\/ws$/, (socket) => {
@@ -37,7 +37,7 @@ test("a part of a conversation that cannot be drawn shows its raw text, and the 
   const { session } = await client.createSession({ agentType: "coding-agent" });
   await client.runTurn({ sessionId: session.id, text: "/hello Ada" });
   client.close();
-  const { page } = await openConsole(await startBrowser(), gateway.url);
+  const { page } = await openConsole(await useBrowser(), gateway.url);
   await page.routeWebSocket(/\/ws$/, (socket) => {
     const server = socket.connectToServer();
     // A diff without a text, as no gateway sends it.
@@ -57,7 +57,7 @@ test("an agent that is chosen before the stored preferences have arrived stays c
   const otherDevice = new ConfigClient({ url: gateway.url });
   const stored = { scope: "user", key: "console.agent" } as const;
   await otherDevice.set({ ...stored, value: "coding-agent" });
-  const { page } = await openConsole(await startBrowser(), gateway.url);
+  const { page } = await openConsole(await useBrowser(), gateway.url);
   const chosen = Promise.withResolvers<void>();
   await page.route("**/preferences-sync.js", async (route) => {
     await chosen.promise;
@@ -74,7 +74,7 @@ test("an agent that is chosen before the stored preferences have arrived stays c
 
 test("an answer that is given without a connection reaches the agent when there is one", async () => {
   const gateway = await GatewayProcess.start();
-  const { page } = await openConsole(await startBrowser(), gateway.url);
+  const { page } = await openConsole(await useBrowser(), gateway.url);
   await page.getByRole("textbox", { name: "Describe a task" }).fill("/hello Ada");
   await page.keyboard.press("Enter");
   await page.waitForURL(/\/s\//);

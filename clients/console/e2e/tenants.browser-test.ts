@@ -1,14 +1,12 @@
 import { expect, test } from "vitest";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 test("an operator adds a tenant and a flag, purges the tenant, and resumes their own", async () => {
   const gateway = await startTestGateway();
-  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
   const dialog = page.getByRole("dialog");
   const press = (name: string) => dialog.getByRole("button", { name, exact: true }).click();
   const act = async (row: string, name: string) => {
@@ -34,10 +32,7 @@ test("an operator adds a tenant and a flag, purges the tenant, and resumes their
   await act("Acme <Ltd>", "Suspend");
   await press("Suspend");
   await page.getByText(/^Suspended since/).waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
 

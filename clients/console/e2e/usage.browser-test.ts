@@ -1,13 +1,12 @@
 import { expect, test } from "vitest";
-import { shareBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { WITH_PRICED_AGENT } from "../../testing/priced-agents.ts";
 import { DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
-import { findings } from "./accessibility.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 const gateway = shareGateway(WITH_PRICED_AGENT);
-const browser = shareBrowser();
 
 test("an owner sees the usage, grants credits and sets a budget", async () => {
   const { url } = await gateway();
@@ -17,7 +16,7 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   await (await (await client.join(session.id)).runTurn("Hello")).ended;
   client.close();
 
-  const { page, complaints } = await openConsole(await browser(), `${url}/settings/usage`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings/usage`);
   await page.getByText("no credits were granted yet").waitFor();
   await page.getByRole("img", { name: /^Tokens by day: \d+ in total/ }).waitFor();
   await page.getByRole("row", { name: /^priced 1 \d+ 2$/ }).waitFor();
@@ -42,10 +41,7 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   const { body } = await new RestClient({ url }).billing.readBudget();
   expect(body).toEqual({ tenant: { day: { hard: "100" } }, members: { "dev-user-001": { month: { soft: "20" } } } });
 
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   expect(complaints.filter((complaint) => !complaint.includes("400"))).toEqual([]);

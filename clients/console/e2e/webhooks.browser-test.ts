@@ -1,16 +1,14 @@
 import { expect, test } from "vitest";
 import { accept, answerWith, Endpoint } from "../../../server/features/webhooks/testing/endpoint.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
-import { shareBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const browser = shareBrowser();
 
 test("an owner adds a webhook, copies its secret, tests it, and sends a failed request again", async () => {
   const endpoint = await Endpoint.start();
   const gateway = await startTestGateway({ config: { webhookNetworks: ["127.0.0.1"] } });
-  const { page, complaints } = await openConsole(await browser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Add a webhook" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("URL").fill(endpoint.url);
@@ -36,10 +34,7 @@ test("an owner adds a webhook, copies its secret, tests it, and sends a failed r
   await act("Send a test");
   await page.getByText("Failed · The endpoint answers with status 500.").waitFor();
   await page.getByText("The disk is full.").waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), colorScheme).toEqual([]);
-  }
+  expect(await findingsInBothThemes(page)).toEqual([]);
   endpoint.answer = accept;
   await page.getByRole("button", { name: /^Send again: webhook.tested/ }).click();
   await page.getByText(/^Accepted · Status 204 after .* · 2 attempts$/).waitFor();

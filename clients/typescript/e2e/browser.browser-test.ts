@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { startBrowser } from "../../testing/browser.ts";
+import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 
 const SOURCE = fileURLToPath(new URL("../src/", import.meta.url));
@@ -40,7 +40,7 @@ async function servePage(): Promise<string> {
 }
 
 async function openPage(): Promise<Page> {
-  const page = await (await startBrowser()).newPage();
+  const page = await (await useBrowser()).newPage();
   await page.goto(await servePage());
   await page.waitForFunction(() => "inPage" in globalThis);
   return page;
