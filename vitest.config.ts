@@ -77,6 +77,7 @@ const PROJECTS: Options[] = [
 export default defineConfig({
   test: {
     pool: "forks",
+    globalSetup: ["scripts/test/run-folder.ts"],
     maxWorkers: 2,
     // Tests wait for events, so these limits only end a test that hangs.
     testTimeout: 300_000,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { DrivenAgent } from "../agents/driven-agent.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
 
 const TOKENS = { inputTokens: 1000, outputTokens: 100 };
@@ -87,7 +88,7 @@ test("a grant counts once for an Idempotency-Key, and tenants whose credits are 
   const csv = await (await own.request("GET", "/api/v1/billing/ledger/export", { token: "acme~ada" })).text();
   expect(csv).toMatch(/^id,createdAt,kind,amount,userId,sessionId,turnId,note\r\n1,[^,]+,grant,0\.5,ada,,,'=1\+1\r\n$/);
 
-  const sold = await startTestGateway({ withTokens: true });
+  const sold = await useGateway({ withTokens: true });
   expect((await call(sold, "GET", "balance")).body).toMatchObject({ mayGrant: false });
   expect(await call(sold, "POST", "grants", { amount: "5" })).toMatchObject({ status: 403, body: { code: "FORBIDDEN" } });
   expect((await call(sold, "GET", "ledger")).body).toEqual({ items: [], nextCursor: null });
@@ -123,7 +124,7 @@ test("a limit is rejected if it names a removed member, or if no agent has a pri
   expect(await call(gateway, "PUT", "budget", { tenant: limits, members: { bob: limits } })).toMatchObject({ status: 200 });
   expect(await call(gateway, "PUT", "budget", { tenant: { week: { hard: "5" } } })).toMatchObject({ status: 400 });
 
-  const unpriced = await startTestGateway({ withTokens: true });
+  const unpriced = await useGateway({ withTokens: true });
   expect(await call(unpriced, "PUT", "budget", { tenant: limits })).toMatchObject({
     status: 400,
     body: { detail: expect.stringContaining("no agent has a price") },

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 
 /** Starts a gateway without credits, with a session of an agent at which 1,000 output tokens cost a credit. */
 async function startPriced() {
   const agents = new ScriptedAgents();
   agents.catalogue.pricing = () => ({ reserve: "5", outputTokens: "1" });
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);

@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { ScriptedAgents, type ScriptedTurn } from "../agents/testing/scripted-agents.ts";
 import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { SseClient } from "../test/fixtures/sse-client.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { type EventOf, TestClient } from "../test/fixtures/test-client.ts";
@@ -71,7 +72,7 @@ test("the state begins with the sessions that wait, and ends with the most recen
 });
 
 test("whenever somebody begins to watch, the last report of each session is its state", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessions = await Promise.all(Array.from({ length: 30 }, () => client.createSession()));
   const watchers: TestClient[] = [];

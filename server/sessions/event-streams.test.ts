@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { modelValidator } from "../../spec/test/reference-validators.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { SseClient, type SseEvent } from "../test/fixtures/sse-client.ts";
 import type { TestClient } from "../test/fixtures/test-client.ts";
-import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** A session with a completed turn, and functions for opening streams of it. */
 async function withHistory() {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);
@@ -160,7 +160,7 @@ test("deleting a session sends session_deleted, ends its streams and removes its
 
 test("a client that does not read is disconnected, delays nobody, and can resume", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   const url = `${gateway.url}/api/v1/sessions/${sessionId}/events`;

@@ -2,13 +2,14 @@ import { expect, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Reply } from "../agents/model/testing/model-endpoint.ts";
 import { startEndpoint } from "../agents/model/testing/start-endpoint.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
 
 const nameOf = async (gateway: TestGateway, sessionId: string) =>
   ((await (await gateway.request("GET", `/api/v1/sessions/${sessionId}`)).json()) as { name: string }).name;
 
 test("a session without a name is named after its first prompt, once", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);
@@ -27,7 +28,7 @@ test("a session without a name is named after its first prompt, once", async () 
 });
 
 test("a name that somebody gave stays, even if it is the default one", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const named = await client.createSession("echo", { name: "Mine" });
   const renamed = await client.createSession();
@@ -40,7 +41,7 @@ test("a name that somebody gave stays, even if it is the default one", async () 
 });
 
 test("sessions are found by words of their names, in pages and in their tenant only", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const [ada, eve] = [await gateway.connect("acme~ada"), await gateway.connect("umbrella~eve")];
   for (const name of ["Überprüfe den Login", "Login-Test", "Something else", "login again"]) await ada.createSession("echo", { name });
   await eve.createSession("echo", { name: "login of umbrella" });

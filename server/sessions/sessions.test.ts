@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../test/fixtures/test-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
@@ -15,7 +16,7 @@ async function list(client: TestClient, fields: Record<string, unknown> = {}): P
 }
 
 test("a new session is inactive and has only the properties given at its creation", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const projectId = randomUUID();
   const metadata = { ticket: 7, nested: { ü: ["💡"] } };
@@ -41,7 +42,7 @@ test("a new session is inactive and has only the properties given at its creatio
 });
 
 test("metadata may contain keys such as __proto__, which have no special meaning", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   client.sendRaw('{"type":"create_session","agentType":"echo","ref":"p","metadata":{"__proto__":{"admin":true},"constructor":1}}');
   const { session } = await client.next("session_created");
@@ -50,7 +51,7 @@ test("metadata may contain keys such as __proto__, which have no special meaning
 });
 
 test("an unknown agent type is rejected", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   expect(await client.refusal({ type: "create_session", agentType: "nobody" })).toBe("AGENT_NOT_FOUND");
   expect(await client.refusal({ type: "create_session", agentType: "constructor" })).toBe("AGENT_NOT_FOUND");
@@ -58,7 +59,7 @@ test("an unknown agent type is rejected", async () => {
 });
 
 test("other connections of the tenant are notified of created, changed, archived and deleted sessions; the caller only gets the reply", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const [ada, bob, eve] = await Promise.all([gateway.connect("acme~ada"), gateway.connect("acme~bob"), gateway.connect("globex~eve")]);
   const sessionId = await ada.createSession();
   await ada.request({ type: "rename_session", sessionId, name: "Renamed" }, "session_updated");
@@ -75,7 +76,7 @@ test("other connections of the tenant are notified of created, changed, archived
 });
 
 test("lists omit archived sessions by default", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const [kept, archived] = [await client.createSession(), await client.createSession()];
   await client.request({ type: "archive_session", sessionId: archived }, "session_archived");
@@ -84,7 +85,7 @@ test("lists omit archived sessions by default", async () => {
 });
 
 test("lists can be filtered by project", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const projectId = randomUUID();
   const inside = await client.createSession("echo", { projectId });
@@ -94,7 +95,7 @@ test("lists can be filtered by project", async () => {
 });
 
 test("paging returns every session once, most recently updated first", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const created: string[] = [];
   for (let count = 0; count < 23; count++) created.push(await client.createSession("echo", { name: `Session ${count}` }));
@@ -115,14 +116,14 @@ test("paging returns every session once, most recently updated first", async () 
 });
 
 test.each(["nonsense", "W10", "WzEsMl0", "eyJhIjoxfQ"])("the invalid cursor %s is rejected", async (cursor) => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const refusal = await client.request({ type: "list_sessions", cursor }, "error");
   expect(refusal).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/cursor" }] });
 });
 
 test("an archived session rejects turns, and accepts them again once unarchived", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);
@@ -141,7 +142,7 @@ test("an archived session rejects turns, and accepts them again once unarchived"
 
 test("a session with a running turn cannot be archived, and the turn continues", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
@@ -154,7 +155,7 @@ test("a session with a running turn cannot be archived, and the turn continues",
 
 test("deleting a session stops its turn, and removes it from lists, participants and disk", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const [client, watcher] = await Promise.all([gateway.connect(), gateway.connect()]);
   const sessionId = await client.createSession("scripted");
   await watcher.join(sessionId);
@@ -172,7 +173,7 @@ test("deleting a session stops its turn, and removes it from lists, participants
 });
 
 test("a fork without events takes turns", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const forked = await gateway.request("POST", `/api/v1/sessions/${await client.createSession()}/fork`, { body: {} });
   const { id: sessionId } = (await forked.json()) as Session;
@@ -214,7 +215,7 @@ test("a connection can join as many sessions as the limit allows, and rejoin the
   const real = performance.now.bind(performance);
   performance.now = () => real() + clock.now;
   try {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await gateway.connect();
     const ids: string[] = [];
     for (let count = 0; count <= LIMITS.joinedSessions; count++) {
@@ -236,7 +237,7 @@ test("a connection can join as many sessions as the limit allows, and rejoin the
 });
 
 test("a client that has left a session gets no more events, and leaving is idempotent", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const [client, watcher] = await Promise.all([gateway.connect(), gateway.connect()]);
   const sessionId = await client.createSession();
   await client.join(sessionId);
@@ -249,7 +250,7 @@ test("a client that has left a session gets no more events, and leaving is idemp
 
 test("a lone surrogate from an agent is sent to no client", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);

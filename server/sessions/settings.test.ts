@@ -1,18 +1,19 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents, scriptedSettings } from "../agents/testing/scripted-agents.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
+import { type SharedGatewayOptions, useGateway } from "../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 const COMMANDS = [{ name: "review", description: "Reviews the latest changes." }];
 
 /** A session whose agent has reported its settings and commands in a first turn. */
-async function start() {
+async function start(options: SharedGatewayOptions = {}) {
   const agents = new ScriptedAgents();
   agents.onSet = async (context, setting, value) => {
     const { modes, options } = scriptedSettings(setting === "mode" ? String(value) : undefined, setting === "loud" && value === true);
     context.settingsChanged({ modes, options });
   };
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ ...options, catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
@@ -26,7 +27,7 @@ async function start() {
 }
 
 test("the snapshot has the settings and commands of the agent, also when it does not run and the gateway was restarted", async () => {
-  const { gateway, client, sessionId } = await start();
+  const { gateway, client, sessionId } = await start({ isPrivate: true });
   const expected = { ...scriptedSettings(), commands: COMMANDS };
   expect((await client.join(sessionId)).settings).toEqual(expected);
   await gateway.close();
@@ -38,7 +39,7 @@ test("the snapshot has the settings and commands of the agent, also when it does
 });
 
 test("a new session has no settings", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   expect((await client.join(await client.createSession())).settings).toEqual({ modes: null, options: [], commands: [] });
 });

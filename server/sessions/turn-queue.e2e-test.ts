@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../test/fixtures/test-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
@@ -88,7 +89,7 @@ test.each([
 });
 
 test("however the start of a turn and its withdrawal meet, the turn runs or was withdrawn", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { DurableEvent, Media, Session, TurnStarted, Upload } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
 import { OfficialClient } from "../transports/acp/testing/official-client.ts";
 
@@ -77,7 +78,7 @@ test("uploaded files reach the agent on every way in, and outlive their deletion
 });
 
 test("a turn with a file that does not exist, or belongs to another tenant, is rejected and does not run", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const form = new FormData();
   form.append("file", new Blob(["secret"]), "a.txt");
   const headers = { authorization: "Bearer other~eve" };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "./fixtures/test-gateway.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 
 test("an echo turn streams back what was said, between one start and one end", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
-import { startTestGateway } from "./fixtures/test-gateway.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 
 /** A message of exactly so many bytes. */
 function ofBytes(bytes: number, start: string): string {
@@ -11,7 +11,7 @@ function ofBytes(bytes: number, start: string): string {
 
 test("a photo of 2 MB reaches the agent with a prompt over the socket and over REST", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   const photo = { name: "photo.jpg", mimeType: "image/jpeg", data: Buffer.alloc(2_000_000, 7).toString("base64") };
@@ -29,7 +29,7 @@ test("a photo of 2 MB reaches the agent with a prompt over the socket and over R
 });
 
 test("who has not authenticated may send less, until they do", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const most = LIMITS.unauthenticatedFrameBytes;
   const ping = (bytes: number) => ofBytes(bytes, '{"type":"ping","ref":"mine","pad":"');
   const client = await gateway.open();

@@ -4,12 +4,13 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { changeRows, registryPath, sessionPath } from "./fixtures/disk-state.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 import { startTestGateway } from "./fixtures/test-gateway.ts";
 
 const sizeOf = (list: unknown) => Buffer.byteLength(JSON.stringify(list));
 
 test("a folder with far too many long names is listed as far as one reply goes", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   // As JSON each of these characters takes six bytes.

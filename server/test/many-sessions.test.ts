@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "./fixtures/test-gateway.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 
 test("200 sessions at once each get their own turn, whole and in order, and nobody else's", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const ids = await Promise.all(
     Array.from({ length: 200 }, async (_, index) => {
       const client = await gateway.connect();

@@ -5,6 +5,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { DurableEvent, Session } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 import { startTestGateway } from "./fixtures/test-gateway.ts";
@@ -22,7 +23,7 @@ function lifeOf(events: readonly DurableEvent[], turnId: string): string[] {
 /** A gateway with agents in the hands of the test, and a client that has joined a session with one. */
 async function scripted() {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
@@ -105,7 +106,7 @@ test("an agent that ends its turn and leaves at once has ended it well, and ever
 });
 
 test("a turn that was accepted while its session was being archived begins and ends all the same", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const [runner, archivist] = [await gateway.connect(), await gateway.connect()];
   let accepted = 0;
   // Three messages each: fewer than the rate limit allows.

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from "vitest";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 import type { TestClient } from "./fixtures/test-client.ts";
-import { startTestGateway } from "./fixtures/test-gateway.ts";
 
 const real = performance.now.bind(performance);
 /** Milliseconds that the monotonic clock is ahead; null where it stands still. */
@@ -34,7 +34,7 @@ async function burst(client: TestClient, count: number, message: string = '{"typ
 
 test("as many messages as the limit says are heard, the next one is not, and pings count too", async () => {
   freeze();
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   expect(await burst(client, LIMITS.messagesPerWindow)).toEqual(Array.from({ length: LIMITS.messagesPerWindow }, () => "pong"));
   const refused = await client.request({ type: "create_session", agentType: "echo" }, "error");
@@ -45,7 +45,7 @@ test("as many messages as the limit says are heard, the next one is not, and pin
 
 test("who waits as long as the rejection says is heard, and not a millisecond before", async () => {
   freeze();
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   await burst(client, LIMITS.messagesPerWindow);
   const { retryAfterMs = 0 } = await client.request({ type: "ping" }, "error");
@@ -61,7 +61,7 @@ test.each([
   ["messages without a type", "{}", "INVALID_MESSAGE"],
 ])("%s count, and are limited like any other", async (_name, message, code) => {
   freeze();
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const answers = await burst(client, LIMITS.messagesPerWindow + 1, message);
   expect(answers.slice(0, -1)).toEqual(Array.from({ length: LIMITS.messagesPerWindow }, () => code));
@@ -71,7 +71,7 @@ test.each([
 
 test("messages before authentication count, and a token that comes too late is not heard", async () => {
   freeze();
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const client = await gateway.open();
   await burst(client, LIMITS.messagesPerWindow);
   expect(await client.refusal({ type: "authenticate", token: "acme~ada" })).toBe("RATE_LIMITED");
@@ -81,7 +81,7 @@ test("messages before authentication count, and a token that comes too late is n
 
 test("what is limited does nothing", async () => {
   freeze();
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const [client, watcher] = await Promise.all([gateway.connect(), gateway.connect()]);
   const sessionId = await client.createSession();
   await burst(client, LIMITS.messagesPerWindow - 1);
@@ -99,7 +99,7 @@ test("what is limited does nothing", async () => {
 
 test("a connection that is limited in as many windows in a row as the limit says is closed, and not before", async () => {
   freeze();
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const [flood, patient] = await Promise.all([gateway.connect(), gateway.connect()]);
   for (let window = 1; window < LIMITS.limitedWindowsBeforeClose; window++) {
     await burst(flood, LIMITS.messagesPerWindow);
@@ -115,7 +115,7 @@ test("a connection that is limited in as many windows in a row as the limit says
 
 test("one window without a limited message, and the count starts over", async () => {
   freeze();
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   for (let window = 1; window <= 2 * LIMITS.limitedWindowsBeforeClose; window++) {
     const isQuiet = window % LIMITS.limitedWindowsBeforeClose === 0;

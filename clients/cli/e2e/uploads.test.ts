@@ -2,14 +2,14 @@ import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { RestClient } from "../../typescript/src/index.ts";
 import { type LocalFile, localFile } from "../local-file.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 test("an interrupted upload is continued, and the file is downloaded, linked, deleted and restored by its name", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const run = (...args: string[]) => new CommandProcess(["uploads", ...args], { env: { DIMINUENDO_URL: url } }).result;
   const folder = await temporaryFolder();
   const [path, copy] = [join(folder, "Grüße.bin"), join(folder, "copy")];

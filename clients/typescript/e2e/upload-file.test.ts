@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { RestClient } from "../src/index.ts";
 import { all } from "../src/testing/test-client.ts";
 
@@ -8,7 +8,7 @@ const MIB = 1024 * 1024;
 const retry = { minDelayMs: 1, maxDelayMs: 5 };
 
 test("a large file arrives whole although requests are cut off and responses are lost", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const content = randomBytes(16 * MIB + 1);
   let parts = 0;
   const unreliable: typeof fetch = async (address, request = {}) => {
@@ -25,7 +25,7 @@ test("a large file arrives whole although requests are cut off and responses are
 });
 
 test("an upload that is cancelled or given up frees its quota, unless it has a key to be continued by", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const file = new File([new Uint8Array(2 * MIB)], "a");
   const rest = new RestClient({ url, retry });
   const cancellation = new AbortController();

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { checkLog } from "../testing/session-log.ts";
 
 /** Starts a gateway with a session of the coding agent, and a client that has joined it. */
 async function stage() {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession("coding-agent");
   await client.join(sessionId);

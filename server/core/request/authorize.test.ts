@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { MESSAGES } from "../../../generated/gateway/messages.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { checkPermission } from "./authorize.ts";
 import type { Membership } from "./membership.ts";
 
 test("messages accept a session ID in upper case, and replies have it in lower case", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const id = await client.createSession();
   const sessionId = id.toUpperCase();
@@ -29,7 +29,7 @@ test("messages accept a session ID in upper case, and replies have it in lower c
 });
 
 test("URLs accept a session ID in upper case", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const id = await (await gateway.connect()).createSession();
   const path = `/api/v1/sessions/${id.toUpperCase()}`;
   expect(await (await gateway.request("GET", path)).json()).toMatchObject({ id });
@@ -42,7 +42,7 @@ test("URLs accept a session ID in upper case", async () => {
 });
 
 test("an unknown session ID fails with SESSION_NOT_FOUND in either case", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   for (const sessionId of ["3f2b8c1a-0d4e-4f6a-9b7c-5e1d2a3b4c5d", "3F2B8C1A-0D4E-4F6A-9B7C-5E1D2A3B4C5D"]) {
     expect(await client.request({ type: "join_session", sessionId }, "error")).toMatchObject({

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
@@ -11,7 +12,7 @@ async function found(gateway: TestGateway, search: string): Promise<string[]> {
 }
 
 test("the audit has current names, and finds entries by them", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect(ADA);
   const id = await ada.createSession("echo", { name: "Respect Rétry-After" });
   await ada.createSession("echo", { name: "Pick a greeting" });

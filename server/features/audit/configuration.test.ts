@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { AuditPage, JournalPage } from "../../../generated/gateway/types.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const ADA = "acme~ada";
 
 test("settings, projects and devices are in the journal, without their values", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const send = async (method: string, path: string, body?: unknown) => {
     const response = await gateway.request(method, `/api/v1${path}`, { token: ADA, body });
     return { status: response.status, body: response.status === 204 ? {} : ((await response.json()) as Record<string, unknown>) };
@@ -38,7 +38,7 @@ test("settings, projects and devices are in the journal, without their values", 
 });
 
 test("entries say who changed the configuration from where, and the values before and after without texts", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const send = async (method: string, path: string, body?: unknown) => {
     const headers = { "x-request-id": "mine" };
     return (await gateway.request(method, `/api/v1${path}`, { token: ADA, body, headers })).status;

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import type { AuditEntry, AuditPage, JournalEntry, JournalPage } from "../../../generated/gateway/types.ts";
 import { csvCell } from "../../core/util/csv-cell.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
@@ -113,7 +114,7 @@ test("a stream sends new entries, and continues after Last-Event-ID without a ga
 });
 
 test("the audit has changes with their differences, and is exported whole", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect(ADA);
   await ada.request({ type: "manage_members", action: "add", userId: "=cmd()", role: "viewer" }, "member_list");
   await ada.request({ type: "manage_members", action: "set_role", userId: "=cmd()", role: "member" }, "member_list");

@@ -82,7 +82,7 @@ test("a run is stopped when its time is over, and not before", async () => {
 });
 
 test("the turn of a run that was cancelled when the gateway was killed does not continue", async () => {
-  const first = await AutomatedGateway.start();
+  const first = await AutomatedGateway.start({ isPrivate: true });
   const { id } = await first.create({ session: "own" });
   const { id: runId } = await first.run(id);
   (await first.agents.next()).complete();

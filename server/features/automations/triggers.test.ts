@@ -30,7 +30,7 @@ test.each([
   ["one", 1, 0],
   ["all", 10, 0],
 ])("runs that were missed while the gateway was down are made up for as the policy says: %s", async (catchUp, made, missed) => {
-  const first = await AutomatedGateway.start();
+  const first = await AutomatedGateway.start({ isPrivate: true });
   const { id } = await first.create({ catchUp, triggers: [every(3600)] });
   await first.gateway.close();
   const ahead = 24.5 * 3_600_000;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Automation, RecordedRunPage } from "../../../generated/gateway/types.ts";
 import { SIGNATURE_SECONDS, type SignedRequest } from "../../core/security/signature-schemes.ts";
 import { received, SIGNERS } from "../../core/security/testing/signers.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { OPEN_RUNS } from "./run-store.ts";
 import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
 
@@ -11,7 +11,7 @@ const EVENT = JSON.stringify({ id: "evt_1", event_id: "Ev1" });
 const WEBHOOK = { type: "webhook", scheme: "none" };
 
 test("each service starts one run for a delivery, however often it sends it", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const create = async (scheme: string) => {
     const body = {
       name: scheme,
@@ -53,7 +53,7 @@ test("each service starts one run for a delivery, however often it sends it", as
 });
 
 test("the URL is returned when the automation is created, and not stored with the answer for a repeated request", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const request = {
     body: { name: "Look", agentType: "echo", prompt: "Go", triggers: [{ type: "webhook", scheme: "none" }] },
     headers: { "idempotency-key": "once" },
@@ -67,7 +67,7 @@ test("the URL is returned when the automation is created, and not stored with th
 });
 
 test("only requests that meet the conditions start runs", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const conditions = [
     { field: "body.issue.number", values: ["7", "8"] },
     { field: "headers.x-github-event", values: ["issues"] },
@@ -89,7 +89,7 @@ test("only requests that meet the conditions start runs", async () => {
 });
 
 test("a paused automation rejects new requests, and accepts those again that it has accepted", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const body = { name: "Look", agentType: "echo", prompt: "Go", triggers: [{ type: "webhook", scheme: "none" }] };
   const { id, webhookUrl = "" } = (await (await gateway.request("POST", "/api/v1/automations", { body })).json()) as Automation;
   const send = async (key: string) => (await fetch(webhookUrl, { method: "POST", headers: { "idempotency-key": key } })).status;

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const CREDENTIALS = "/api/v1/credentials";
 const PATH = `${CREDENTIALS}/GITLAB_TOKEN`;
@@ -14,7 +15,7 @@ async function call(gateway: TestGateway, method: string, path: string, options:
 }
 
 test("a credential is stored, replaced, listed and deleted, and no answer or journal has its value", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const created = await call(gateway, "PUT", PATH, { body: { value: VALUE } });
   expect(created).toMatchObject({ status: 201, body: { name: "GITLAB_TOKEN", usedBy: [], updatedBy: "ada" } });
   expect(created.body).not.toHaveProperty("lastUsedAt");
@@ -40,7 +41,7 @@ test("a credential is stored, replaced, listed and deleted, and no answer or jou
 });
 
 test("a value with a null character is rejected, because no environment can have it", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { status, body } = await call(gateway, "PUT", PATH, { body: { value: "a\0b" } });
   expect({ status, body }).toMatchObject({ status: 400, body: { code: "INVALID_MESSAGE", details: [{ path: "/body/value" }] } });
   expect((await call(gateway, "GET", PATH)).status).toBe(404);
@@ -48,7 +49,7 @@ test("a value with a null character is rejected, because no environment can have
 
 test("an agent does not start without the credentials of its catalogue entry, and receives new values with its next start", async () => {
   const agents = new ScriptedAgents(["GITLAB_TOKEN"]);
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await gateway.connect("acme~ada");
   const started = async () => {
     const sessionId = await client.createSession("scripted");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { AgentEvent, TurnOutput } from "../../agents/runtime/agent-runtime.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const VALUE = "mk-5d81-f3c9e2a7";
 const toolCallId = "call";
@@ -32,7 +32,7 @@ function printEverywhere(output: TurnOutput): void {
 
 test("a value that an agent prints in any way is in no event", async () => {
   const agents = new ScriptedAgents(["GITLAB_TOKEN"]);
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   await gateway.request("PUT", "/api/v1/credentials/GITLAB_TOKEN", { body: { value: VALUE } });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { zipOf } from "../skills/testing/skill-uploads.ts";
 import { archiveOf, type Entries, lines, manifestOf, renamed, sessionOf, sha256 } from "./testing/archives.ts";
@@ -104,7 +105,7 @@ test("a dry run names each bad entry, and the import adds the rest and writes no
 });
 
 test("a file that cannot be imported at all fails with its reason, and one that was packed again in a folder does not", async () => {
-  const ada = new TransferClient(await startTestGateway({ withTokens: true }));
+  const ada = new TransferClient(await useGateway({ withTokens: true }));
   const entries = sessionOf(randomUUID(), "one");
   const cases: [content: Buffer, error: RegExp][] = [
     [(await archiveOf(entries)).subarray(0, -30), /^The ZIP archive is incomplete or damaged/],

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, entriesOf, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 test("with two threads each session and each problem is there once, and the archive has its sessions in order", async () => {
-  const ada = new TransferClient(await startTestGateway({ withTokens: true }));
+  const ada = new TransferClient(await useGateway({ withTokens: true }));
   const ids = Array.from({ length: 160 }, (_, index) => `${String(index).padStart(8, "0")}-0000-4000-8000-000000000000`);
   const [bad = "", ...good] = ids.toReversed();
   const entries = Object.assign({}, ...ids.map((id) => sessionOf(id, id)));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { RoomEvent } from "../../../generated/gateway/types.ts";
 import { DATA_BYTES } from "../../../packages/rooms/src/core/limits.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, entriesOf, lines } from "./testing/archives.ts";
 import { TransferClient } from "./testing/transfer-client.ts";
 
@@ -15,7 +15,7 @@ const chatWith = (...events: object[]) =>
   archiveOf({ "rooms.jsonl": lines({ ...CHAT, createdBy: "bob" }), "rooms/chat.jsonl": lines(...events) });
 
 test("an archive has the history of a room and no other events, and the imported room continues behind it", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const [ada, gus] = [new TransferClient(gateway), new TransferClient(gateway, "globex~gus")];
   await ada.call("POST", "rooms", CHAT);
   for (const event of ["message", "message", "typing", "message", "message", "typing"]) {
@@ -34,7 +34,7 @@ test("an archive has the history of a room and no other events, and the imported
 });
 
 test("a bad event is named, and costs only itself", async () => {
-  const ada = new TransferClient(await startTestGateway({ withTokens: true }));
+  const ada = new TransferClient(await useGateway({ withTokens: true }));
   const text = (bytes: number) => ({ data: "x".repeat(bytes - 2) });
   const archive = await chatWith(
     eventOf(2),
@@ -53,7 +53,7 @@ test("a bad event is named, and costs only itself", async () => {
 });
 
 test("a member imports no events in the name of others", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await owner.request({ type: "manage_members", action: "add", userId: "cy", role: "member" }, "member_list");
   const cy = new TransferClient(gateway, "acme~cy");

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { SkillContent, SkillPage } from "../../../generated/gateway/types.ts";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { readPacked } from "./archive.ts";
@@ -80,7 +81,7 @@ test("a skill that was uploaded as an archive is listed, read, downloaded, repla
 });
 
 test("the nearest scope that has a setting decides whether a skill is enabled", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { body: skill } = await uploadSkill(gateway, formOf({ "SKILL.md": skillText("pdf") }));
   const { id: projectId } = await json<{ id: string }>(gateway, "POST", "/projects", { name: "A" });
   const { id: sessionId } = await json<{ id: string }>(gateway, "POST", "/sessions", { agentType: "echo", projectId });

@@ -1,6 +1,7 @@
 import { Webhook as Verifier } from "standardwebhooks";
 import { expect, test } from "vitest";
 import type { JournalEntry, WebhookDelivery, WebhookDeliveryPage, WebhookWithSecret } from "../../../generated/gateway/types.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { accept, answerWith, Endpoint, type ReceivedDelivery } from "./testing/endpoint.ts";
 
@@ -149,7 +150,7 @@ test("a disabled webhook receives nothing, and later only new entries", async ()
 });
 
 test("a webhook that could never work is rejected, and its secret is shown once", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const url = "https://hooks.acme.example/agents";
   const wrong = [
     [{ url: "http://127.0.0.1:8080/" }, "/body/url"],

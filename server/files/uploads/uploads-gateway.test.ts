@@ -6,6 +6,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Upload } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
@@ -36,7 +37,7 @@ const get = (gateway: TestGateway, path: string, headers: Record<string, string>
   gateway.request("GET", `/api/v1/files${path}`, { token, headers });
 
 test("an uploaded file has its name, type, size and hash, and is downloaded as it was", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { status, headers, body } = await post(gateway, formOf(["Grüße 1.txt", "hello"], ["a.bin", new Uint8Array([0, 255])]));
   expect(status).toBe(201);
   expect(headers.get("location")).toBe(`/api/v1/files/${body.id}`);
@@ -53,7 +54,7 @@ test("an uploaded file has its name, type, size and hash, and is downloaded as i
 });
 
 test("a browser runs nothing that is in a file", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { body } = await post(gateway, formOf(["page.html", "<script>alert(1)</script>", "text/html"]));
   const { headers } = await get(gateway, `/${body.id}/content`);
   expect(headers.get("content-disposition")).toBe("attachment; filename=\"page.html\"; filename*=UTF-8''page.html");
@@ -62,7 +63,7 @@ test("a browser runs nothing that is in a file", async () => {
 });
 
 test("parts of a file are returned by their ranges", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { id, hash } = await upload(gateway, "digits.txt", "0123456789");
   const part = async (headers: Record<string, string>) => {
     const response = await get(gateway, `/${id}/content`, headers);
@@ -87,7 +88,7 @@ test("parts of a file are returned by their ranges", async () => {
 
 test("files are those of their tenant, and of whom the role allows it", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const { id } = await upload(gateway, "a.txt", "a");
   const owner = await gateway.connect(ADA);
   for (const [userId, role] of [
@@ -140,7 +141,7 @@ test("an upload whose connection is lost leaves nothing", async () => {
 });
 
 test("an upload that is repeated with its key is stored once, and the key belongs to its files", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const headers = { "idempotency-key": "once" };
   const first = await post(gateway, formOf(["a.txt", "a"]), { headers });
   expect((await post(gateway, formOf(["a.txt", "a"]), { headers })).body).toEqual(first.body);

@@ -2,13 +2,13 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import type { FilePage } from "../../../generated/gateway/types.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const LONG = `${"folder-of-a-rather-long-name/".repeat(40)}file`;
 
 /** Creates a session with files, and a function that lists them by page. */
 async function withFiles(paths: readonly string[]) {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const sessionId = await (await gateway.connect()).createSession();
   const workspace = join(gateway.dataDir, "sessions", sessionId, "workspace");
   for (const path of paths) {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 test("afterSeq of another epoch is ignored: the page starts at 1", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   const { epoch } = await client.join(sessionId);
@@ -18,7 +18,7 @@ test("afterSeq of another epoch is ignored: the page starts at 1", async () => {
 });
 
 test("the history names the newest event, from which a client reads on", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   const lastSeq = async () => (await client.request({ type: "get_history", sessionId }, "history")).lastSeq;

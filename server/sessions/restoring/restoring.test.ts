@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { StagedRestore } from "../../files/workspace/staged-restore.ts";
+import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
@@ -12,9 +13,9 @@ import { OfficialClient } from "../../transports/acp/testing/official-client.ts"
 /** Contents by path; null deletes a file. */
 type Files = Readonly<Record<string, string | null>>;
 
-async function stage() {
+async function stage(options: SharedGatewayOptions = {}) {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ ...options, catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
@@ -146,7 +147,7 @@ test("a turn that is sent while turns are rewound runs afterwards", async () => 
 });
 
 test("a restore whose events are committed is completed after a crash, any other is discarded", async () => {
-  const { agents, gateway, client, sessionId, layout, workspace, play } = await stage();
+  const { agents, gateway, client, sessionId, layout, workspace, play } = await stage({ isPrivate: true });
   await play("one", { "a.txt": "1" });
   await play("two", { "a.txt": "2" });
   const { iterations } = await client.request({ type: "file_history", sessionId, path: "a.txt" }, "file_history");

@@ -1,13 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { useGateway } from "../fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
-import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/editors.md");
 
 test("the terminal client shows the turn that acpx has run over the bridge", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const env = { HOME: await temporaryFolder(), DIMINUENDO_URL: url };
   const { stdout, stderr } = await PAGE.runShell("npx acpx", url, env);
   expect(stdout, stderr).toContain("Hello, world!");

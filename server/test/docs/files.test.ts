@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { readConfig } from "../../core/config/environment.ts";
-import { startTestGateway } from "../fixtures/test-gateway.ts";
+import { useGateway } from "../fixtures/shared-gateway.ts";
 import { Page } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/files.md");
 
 test("the program and the shell commands run as written", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { url } = gateway;
   expect(await PAGE.runProgram("uploadFile", url)).toMatch(/^0 bytes\n.*3145728 bytes\nattachment; filename="recording.wav"/s);
   expect((await PAGE.runShell("Upload-Length", url)).stdout).toBe("hello world");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import protocol from "../../../generated/protocol.json" with { type: "json" };
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
-import { startTestGateway } from "../fixtures/test-gateway.ts";
+import { useGateway } from "../fixtures/shared-gateway.ts";
 import { Page } from "./page.ts";
 
 const PAGE = await Page.read("docs/start/first-turn.md");
@@ -9,12 +9,12 @@ const PAGE = await Page.read("docs/start/first-turn.md");
 const CURL_TIMED_OUT = 28;
 
 test("the program plays a turn of the coding agent to its end", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   expect(await PAGE.runProgram("DiminuendoClient", url)).toMatch(/Done: `hello\.mjs` greets world/);
 });
 
 test("the shell commands run a turn and print it from beginning to end", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const { stdout, stderr, code } = await PAGE.runShell("curl", url);
   expect([stderr, code]).toEqual(["", CURL_TIMED_OUT]);
   const [, receipt = "", page = "", stream = ""] = /^(\{"turnId".*?\})(\{"items".*?\})(event: .*)$/s.exec(stdout) ?? expect.fail(stdout);
@@ -29,7 +29,7 @@ test("the shell commands run a turn and print it from beginning to end", async (
 });
 
 test("the shell commands queue a turn, and report the activity of the session", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const { stdout, stderr, code } = await PAGE.runShell("/activity", url);
   expect([stderr, code]).toEqual(["", CURL_TIMED_OUT]);
   const [, running = "", queued = "", queue = "", stream = ""] =

@@ -1,13 +1,13 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../fixtures/test-gateway.ts";
+import { useGateway } from "../fixtures/shared-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
 const README = await Page.read("README.md");
 
 test("the program runs as written and prints the answer", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   expect(await README.runProgram("DiminuendoClient", url)).toBe("Hello there\n");
 });
 

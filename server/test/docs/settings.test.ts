@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { CONFIG_SCOPE_NEEDS } from "../../../generated/gateway/access-tables.ts";
-import { startTestGateway } from "../fixtures/test-gateway.ts";
+import { useGateway } from "../fixtures/shared-gateway.ts";
 import { Page } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/settings.md");
 
 test("the program and the shell commands run as written", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   expect(await PAGE.runProgram("ConfigClient", url)).toBe("theme dark\ntheme light\n");
   const { stdout } = await PAGE.runShell("/me/preferences", url);
   expect(stdout).toMatch(/^\{"preferences":\{"theme":"dark"\}\}HTTP\/1\.1 200 OK/);

@@ -1,6 +1,7 @@
 import { methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { CWD, openSession, prompt, refusal, scriptedSession } from "./testing/acp-gateway.ts";
 import { OfficialClient } from "./testing/official-client.ts";
@@ -49,7 +50,7 @@ test("a prompt is cancelled after its session was loaded again", async () => {
 });
 
 test("a session that is loaded twice at once is told as a whole before each answer", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const first = await OfficialClient.connect(gateway.url);
   const sessionId = await openSession(first, "echo");
   for (const text of ["one", "two", "three"]) await prompt(first, sessionId, text);
@@ -85,7 +86,7 @@ test("closing and loading a session at once answers both, and the prompt", async
 
 test("logging out answers open prompts, and their turns continue", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await RawClient.initialized(gateway.url, { token: OWNER });
   const watcher = await gateway.connect(OWNER);
   const { sessionId } = await client.result("session/new", NEW);

@@ -1,13 +1,13 @@
 import { methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { CWD, openSession, prompt, scriptedSession } from "./testing/acp-gateway.ts";
 import { OfficialClient } from "./testing/official-client.ts";
 
 const FORMS = { elicitation: { form: {} } };
 
 test("echo: what was said comes back before the answer, which says why the turn ended", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url);
   const sessionId = await openSession(editor, "echo");
   expect(await prompt(editor, sessionId, "Hello there")).toMatchObject({ stopReason: "end_turn" });
@@ -15,7 +15,7 @@ test("echo: what was said comes back before the answer, which says why the turn 
 });
 
 test("a client's own prompt is not repeated to it", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url);
   const sessionId = await openSession(editor, "echo");
   await prompt(editor, sessionId, "Hello there");
@@ -23,7 +23,7 @@ test("a client's own prompt is not repeated to it", async () => {
 });
 
 test("the default agent plays a whole turn: thoughts, plan, tools, a diff, a permission, a form, text", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url, {
     capabilities: FORMS,
     elicitation: () => ({ action: "accept", content: { name: "Ada" } }),
@@ -50,7 +50,7 @@ test("the default agent plays a whole turn: thoughts, plan, tools, a diff, a per
 });
 
 test("every tool call that was shown has ended when the prompt is answered", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url, { capabilities: FORMS, elicitation: () => ({ action: "decline" }) });
   const sessionId = await openSession(editor);
   await prompt(editor, sessionId, "Write me a program");
@@ -64,7 +64,7 @@ test("every tool call that was shown has ended when the prompt is answered", asy
 });
 
 test("a permission that is rejected is rejected at the agent, and the turn continues", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url, {
     permission: ({ options }) => ({
       outcome: { outcome: "selected", optionId: options.find(({ kind }) => kind === "reject_once")?.optionId ?? "" },
@@ -77,7 +77,7 @@ test("a permission that is rejected is rejected at the agent, and the turn conti
 });
 
 test("a client without forms is never asked for one: a question that nobody can be asked is dismissed, and the turn ends", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url);
   const sessionId = await openSession(editor);
   expect(await prompt(editor, sessionId, "Write me a program")).toMatchObject({ stopReason: "end_turn" });
@@ -144,7 +144,7 @@ test("images, files and links of a prompt reach the agent", async () => {
 });
 
 test("a session without a name is called by its first prompt, and its client is told so", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url);
   const sessionId = await openSession(editor, "echo");
   await prompt(editor, sessionId, "\n  Fix the login test, please\nIt fails on Fridays.");
@@ -155,7 +155,7 @@ test("a session without a name is called by its first prompt, and its client is 
 });
 
 test("a session with a name keeps it", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await OfficialClient.connect(url);
   const { sessionId } = await editor.agent.request(methods.agent.session.new, {
     cwd: CWD,

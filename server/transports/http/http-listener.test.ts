@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { HttpListener } from "./http-listener.ts";
 
@@ -69,7 +70,7 @@ test("whoever comes early waits, and is answered from the first byte on once the
 });
 
 test("one connection may ask for anything after a probe, in any pieces, and hears everything in order", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const caller = new Caller(Number(new URL(gateway.url).port));
   await caller.ask(PROBE, OK);
   caller.socket.write("GET /heal");

@@ -1,6 +1,7 @@
 import { connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
 interface Answer {
@@ -66,7 +67,7 @@ const UNROUTABLE: [string, string, number, string][] = [
 ];
 
 test("whatever cannot be routed is answered with a problem, and the gateway serves on", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   for (const [name, bytes, status, code] of UNROUTABLE) {
     const answer = await exchange(gateway.url, bytes);
     expect(answer.headers["content-type"], name).toMatch(/^application\/problem\+json/);
@@ -81,14 +82,14 @@ test("whatever cannot be routed is answered with a problem, and the gateway serv
 });
 
 test("a rejected upgrade repeats the request's id, and says which version of WebSockets is spoken", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const answer = await exchange(gateway.url, upgrade(`${KEY}Sec-WebSocket-Version: 7\r\nX-Request-Id: mine\r\n`));
   expect(answer.headers).toMatchObject({ "x-request-id": "mine", "sec-websocket-version": "13" });
   expect(JSON.parse(answer.body)).toMatchObject({ instance: "mine" });
 });
 
 test("a rejected upgrade that wants a token says how", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const answer = await exchange(gateway.url, upgrade(`${KEY}${VERSION}Authorization: Bearer nonsense\r\n`));
   expect(answer.status).toBe(401);
   expect(answer.headers["www-authenticate"]).toBe("Bearer");
@@ -116,7 +117,7 @@ test("bytes that are no HTTP behind a stream end the connection, and nothing is 
 });
 
 test("an OPTIONS that is none of a browser's is answered, not rejected in plain text", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const response = await gateway.request("OPTIONS", "/api/v1/sessions");
   expect(response.status).toBe(204);
   expect(response.headers.get("access-control-allow-methods")).toContain("POST");

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 /** Sends requests one behind the other on one connection, and reads none of the answers. */
@@ -36,7 +37,7 @@ test("a turn begins although its acceptance waits behind a stream that never end
 });
 
 test("the acceptance of a turn over HTTP is recorded before the turn begins", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);

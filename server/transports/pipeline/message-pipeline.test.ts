@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const real = performance.now.bind(performance);
 /** Time of the stopped monotonic clock; null while it runs. */
@@ -15,7 +15,7 @@ afterEach(() => {
 test("every RATE_LIMITED says when the next message is heard, also the one before the connection is closed for flooding", async () => {
   const begin = Math.ceil(real() / LIMITS.messageWindow) * LIMITS.messageWindow;
   frozenAt = begin;
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   for (let window = 1; window <= LIMITS.limitedWindowsBeforeClose; window++) {
     frozenAt = begin + window * LIMITS.messageWindow;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 test("a read is answered by its conditions", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const path = `/api/v1/sessions/${await (await gateway.connect()).createSession()}`;
   const ask = (headers: Record<string, string>, method = "GET") => gateway.request(method, path, { headers });
   const fresh = await ask({});
@@ -25,7 +25,7 @@ test("a read is answered by its conditions", async () => {
 });
 
 test("a change is made only as its conditions say", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const path = `/api/v1/sessions/${await (await gateway.connect()).createSession()}`;
   const rename = (name: string, headers: Record<string, string>) => gateway.request("PATCH", path, { headers, body: { name } });
   const nameNow = async () => ((await (await gateway.request("GET", path)).json()) as { name: string }).name;

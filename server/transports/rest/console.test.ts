@@ -1,7 +1,8 @@
 import { request } from "node:http";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const BROWSER = { accept: "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8" };
 const PAGES = [
@@ -34,7 +35,7 @@ function raw(url: string, headers: Record<string, string>): Promise<{ encoding: 
 }
 
 test("browsers get the console at all of its addresses, and it may load nothing from elsewhere", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   for (const path of PAGES) {
     const response = await gateway.request("GET", path, { headers: BROWSER });
     expect([path, response.status, response.headers.get("content-type")]).toEqual([path, 200, "text/html; charset=utf-8"]);
@@ -54,7 +55,7 @@ test("browsers get the console at all of its addresses, and it may load nothing 
 });
 
 test("the service worker is at the root, loads nothing, and is never outdated", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { status, headers } = await gateway.request("GET", "/service-worker.js");
   expect([status, headers.get("content-type")]).toEqual([200, "text/javascript; charset=utf-8"]);
   expect([headers.get("content-security-policy"), headers.get("cache-control")]).toEqual([
@@ -64,7 +65,7 @@ test("the service worker is at the root, loads nothing, and is never outdated", 
 });
 
 test("programs get a description of the gateway, as JSON if they ask for it", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const json = await gateway.request("GET", "/", { headers: { accept: "application/json" } });
   expect(await json.json()).toMatchObject({
     name: "Diminuendo",
@@ -75,7 +76,7 @@ test("programs get a description of the gateway, as JSON if they ask for it", as
 });
 
 test("assets are compressed as the browser asks, and the same in every encoding", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const [address = ""] = (await assetsOf(gateway, "/")).filter((path) => path.endsWith(".js"));
   const plain = await raw(gateway.url + address, {});
   const gzip = await raw(gateway.url + address, { "accept-encoding": "gzip, br;q=0" });
@@ -86,7 +87,7 @@ test("assets are compressed as the browser asks, and the same in every encoding"
 });
 
 test("there is no asset of another version, and none outside of the folder", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const [address = ""] = await assetsOf(gateway, "/");
   const paths = [
     address.replace(/assets\/\w+/, "assets/0123456789abcdef"),

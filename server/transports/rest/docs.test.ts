@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
-import { expect, onTestFinished, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { expect, test } from "vitest";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const GENERATED = new URL("../../../generated/", import.meta.url);
 const PAGES = filesIn("reference/html/").flatMap((file) => (file.endsWith(".html") ? [addressOf(file)] : []));
@@ -20,14 +20,8 @@ function addressOf(file: string): string {
   return file === "index.html" ? "/docs" : `/docs/reference/${file.replace(/\.html$/, "")}`;
 }
 
-async function start() {
-  const gateway = await startTestGateway({ withTokens: true });
-  onTestFinished(() => gateway.close());
-  return gateway;
-}
-
 test("pages and documents come without a token, each as what it is, and pages may load only files of this gateway", async () => {
-  const gateway = await start();
+  const gateway = await useGateway({ withTokens: true });
   expect(PAGES.length).toBeGreaterThan(20);
   expect(DOCUMENTS.length).toBeGreaterThan(200);
   for (const path of PAGES) {
@@ -50,7 +44,7 @@ test("pages and documents come without a token, each as what it is, and pages ma
 });
 
 test("the search index leads to every section, and the examples of the start page use the address of this gateway", async () => {
-  const gateway = await start();
+  const gateway = await useGateway({ withTokens: true });
   const index = (await (await gateway.request("GET", "/docs/reference/search.json")).json()) as { title: string; address: string }[];
   const pages = new Map<string, string>();
   for (const { address } of index) {
@@ -68,7 +62,7 @@ test("the search index leads to every section, and the examples of the start pag
 });
 
 test("every link of every page leads somewhere, down to the heading", async () => {
-  const gateway = await start();
+  const gateway = await useGateway({ withTokens: true });
   const texts = new Map<string, string>();
   const read = async (path: string) => {
     const found = texts.get(path) ?? (await (await gateway.request("GET", path)).text());
@@ -118,7 +112,7 @@ test.each([
   "/docs/protocol.json%0a",
   "/docs/reference/gateway/messages%0a",
 ])("%s is nothing of the documentation", async (path) => {
-  const gateway = await start();
+  const gateway = await useGateway({ withTokens: true });
   const response = await gateway.request("GET", path);
   expect(response.status).toBe(404);
   expect(await response.json()).toMatchObject({ code: "NOT_FOUND" });

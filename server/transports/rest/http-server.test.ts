@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ALLOWED = "https://app.example";
@@ -33,7 +34,7 @@ const preflight = (url: string, origin: string) =>
   });
 
 test("in dev mode a page on localhost may call, and read the headers that matter", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const response = await gateway.request("GET", "/api/v1/sessions", { headers: { origin: "http://localhost:5173" } });
   expect(response.headers.get("access-control-allow-origin")).toBe("http://localhost:5173");
   const exposed = response.headers.get("access-control-expose-headers") ?? "";
@@ -78,7 +79,7 @@ test("an error can be read by the page that caused it", async () => {
 });
 
 test("answers of the API tell browsers to be careful with them, errors too", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   for (const path of ["/api/v1/sessions", `/api/v1/sessions/${randomUUID()}`, "/api/v1/agents"]) {
     const { headers } = await gateway.request("GET", path);
     expect(headers.get("x-content-type-options"), path).toBe("nosniff");
@@ -141,7 +142,7 @@ test.each([
     "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
   ],
 ])("%s is rejected without a stack or a path of this machine, and the gateway serves on", async (_name, bytes) => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const answer = await exchange(gateway.url, bytes);
   expect(answer).toMatch(/^HTTP\/1\.1 4\d\d /);
   expect(answer).not.toMatch(/ {4}at |node_modules|\.ts/);
@@ -149,7 +150,7 @@ test.each([
 });
 
 test("HEAD answers like GET, without the body", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const sessionId = await (await gateway.connect()).createSession();
   for (const path of ["/health", "/api/v1/sessions", `/api/v1/sessions/${sessionId}`, `/api/v1/sessions/${sessionId}/export`]) {
     const [head, get] = [await gateway.request("HEAD", path), await gateway.request("GET", path)];
@@ -162,7 +163,7 @@ test("HEAD answers like GET, without the body", async () => {
 });
 
 test("a request that offers another protocol than WebSocket is answered as it is", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const offer = "Connection: Upgrade, HTTP2-Settings, close\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABkAAQAAP__\r\n";
   const body = '{"agentType":"echo"}';
   const post = `Content-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
@@ -174,7 +175,7 @@ test.each([
   ["another content type and no length", "Content-Type: text/plain\r\nContent-Length: 0\r\n\r\n"],
   ["an empty JSON body in chunks", "Content-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"],
 ])("endpoints without a body accept %s", async (_name, rest) => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "echo" } });
   const { id } = (await created.json()) as { id: string };
   const head = "HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
@@ -183,7 +184,7 @@ test.each([
 });
 
 test("a client that goes away in the middle of its request leaves nothing behind", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { hostname, port } = new URL(gateway.url);
   const head = "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n";
   for (const bytes of [head.slice(0, 20), head, `${head}{"agentType":`]) {
@@ -195,7 +196,7 @@ test("a client that goes away in the middle of its request leaves nothing behind
 });
 
 test("the description of the API names the place where it was read as its server, and is the published one otherwise", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const served = (await (await gateway.request("GET", "/api/v1/openapi.json")).json()) as Record<string, unknown>;
   const published = JSON.parse(await readFile(new URL("../../../generated/openapi/gateway.json", import.meta.url), "utf8")) as object;
   expect(served).toEqual({ ...published, servers: [{ url: "/", description: expect.any(String) }] });
@@ -205,7 +206,7 @@ test.each([
   ["markdown", "text/markdown; charset=utf-8"],
   ["jsonl", "application/x-ndjson"],
 ])("an export as %s has the type %s, and its letters arrive", async (format, type) => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "echo", name: "Füße 漢字" } });
   const { id } = (await created.json()) as { id: string };
   const client = await gateway.connect();

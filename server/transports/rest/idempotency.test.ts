@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { changeRows, readRows, registryPath } from "../../test/fixtures/disk-state.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
@@ -36,7 +37,7 @@ async function count(gateway: TestGateway, token = ADA): Promise<number> {
 }
 
 test("the same key and body is answered the same, and nothing is done twice", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const first = await create(gateway, "key");
   expect(first).toMatchObject({ status: 201, replayed: false });
   for (let again = 0; again < 3; again++) expect(await create(gateway, "key")).toEqual({ ...first, replayed: true });
@@ -45,7 +46,7 @@ test("the same key and body is answered the same, and nothing is done twice", as
 
 test("a turn is run once, however often it is asked for with its key, also when it has ended", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await gateway.connect(ADA);
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
@@ -61,7 +62,7 @@ test("a turn is run once, however often it is asked for with its key, also when 
 });
 
 test("the same key with another body, path or query is CONFLICT, and does nothing", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { body } = await create(gateway, "key");
   expect(await create(gateway, "key", "Another name")).toMatchObject({ status: 409, body: { code: "CONFLICT" } });
   expect(await post(gateway, `/sessions/${body["id"]}/archive`, "key")).toMatchObject({ status: 409, body: { code: "CONFLICT" } });
@@ -71,13 +72,13 @@ test("the same key with another body, path or query is CONFLICT, and does nothin
 });
 
 test("a body that says the same in another way is the same body, defaults included", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const first = await post(gateway, "/sessions", "key", '{ "agentType" : "echo" }');
   expect(await post(gateway, "/sessions", "key", '{"agentType":"ech\\u006f"}')).toEqual({ ...first, replayed: true });
 });
 
 test("of many requests at once with one key one is done, and the others are replayed or told to wait", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const answers = await Promise.all(Array.from({ length: 20 }, () => create(gateway, "key")));
   const done = answers.filter(({ status, replayed }) => status === 201 && !replayed);
   expect(done).toHaveLength(1);
@@ -90,7 +91,7 @@ test("of many requests at once with one key one is done, and the others are repl
 });
 
 test("a key whose request was rejected may be used again, for whatever", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   expect(await post(gateway, "/sessions", "key", { agentType: "nobody" })).toMatchObject({ status: 404 });
   expect(await post(gateway, "/sessions", "key", { agentType: 7 })).toMatchObject({ status: 400 });
   const created = await create(gateway, "key");
@@ -101,7 +102,7 @@ test("a key whose request was rejected may be used again, for whatever", async (
 });
 
 test("the keys of two users, and of two tenants, do not meet", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const answers = [
     await create(gateway, "key"),
     await create(gateway, "key", "A name", "acme~bob"),
@@ -114,7 +115,7 @@ test("the keys of two users, and of two tenants, do not meet", async () => {
 });
 
 test("who may no longer do something is not told the answer either", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~owner");
   expect(await create(gateway, "key")).toMatchObject({ status: 201 });
   await owner.request({ type: "manage_members", action: "set_role", userId: "ada", role: "viewer" }, "member_list");
@@ -172,7 +173,7 @@ test("an answer that cannot be kept is given nevertheless, and what was accepted
 });
 
 test("a request without a key is done each time", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   for (let again = 0; again < 3; again++) await gateway.request("POST", "/api/v1/sessions", { token: ADA, body: { agentType: "echo" } });
   expect(await count(gateway)).toBe(3);
 });

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 test("the gateway's own address says what it is and where to go, and its page may load nothing but its icon", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const response = await gateway.request("GET", "/");
   const page = await response.text();
   expect(response.headers.get("content-type")).toBe("text/html; charset=utf-8");
@@ -20,7 +20,7 @@ test("the gateway's own address says what it is and where to go, and its page ma
 });
 
 test("the icon is one", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const response = await gateway.request("GET", "/favicon.ico");
   expect(response.headers.get("content-type")).toBe("image/x-icon");
   expect(Buffer.from(await response.arrayBuffer()).subarray(0, 4)).toEqual(Buffer.from([0, 0, 1, 0]));

@@ -9,6 +9,7 @@ import { Member } from "../../core/request/membership.ts";
 import { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionLog } from "../../sessions/log/session-log.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { Admission } from "./admission.ts";
@@ -33,7 +34,7 @@ async function participants(gateway: TestGateway, sessions: readonly string[]): 
 
 test("a client that joins sessions and drops at once leaves nothing behind, however often", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const creator = await gateway.connect();
   const sessions = await createSessions(creator, "scripted");
   // Whoever joins waits for a commit, as something happens in every session all the time.
@@ -94,7 +95,7 @@ test("a connection that is gone is given to nobody, and joins nothing", () => {
 });
 
 test("what a client sent before it left by itself is done", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const watcher = await gateway.connect();
   const sessionId = await watcher.createSession();
   await watcher.join(sessionId);
@@ -107,7 +108,7 @@ test("what a client sent before it left by itself is done", async () => {
 });
 
 test("what someone sent who was turned out meanwhile is not done any more", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await owner.request({ type: "manage_members", action: "add", userId: "eve", role: "owner" }, "member_list");
   const sessionId = await owner.createSession();

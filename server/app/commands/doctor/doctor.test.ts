@@ -4,8 +4,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk, spaceFinding } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
@@ -24,7 +24,7 @@ async function otherProgram(): Promise<number> {
 
 test("a port is free, used by a gateway, or used by something else", async () => {
   expect(await checkPort({ host, port: 0 })).toMatchObject([{ status: "ok" }]);
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const running = await checkPort({ host, port: Number(new URL(url).port) });
   expect(running[0]).toEqual({ check: "port", status: "ok", message: `A gateway is running at ${url}.` });
   expect(running.slice(1).map(({ check, status }) => [check, status])).toContainEqual(["storage", "ok"]);

@@ -1,8 +1,9 @@
 import { expect } from "vitest";
 import type { Automation, RecordedRun, RunStatus } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { type SharedGatewayOptions, useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../../test/fixtures/test-client.ts";
-import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 export const AUTOMATIONS = "/api/v1/automations";
 export const RUNS = "/api/v1/automation-runs";
@@ -31,9 +32,9 @@ export class AutomatedGateway {
     this.watcher = watcher;
   }
 
-  static async start(options: TestGatewayOptions = {}): Promise<AutomatedGateway> {
+  static async start(options: SharedGatewayOptions = {}): Promise<AutomatedGateway> {
     const agents = new ScriptedAgents();
-    const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, ...options });
+    const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue, ...options });
     return new AutomatedGateway(gateway, agents, await gateway.connect(ADA));
   }
 

@@ -1,7 +1,8 @@
 import { expect } from "vitest";
 import type { NewRoom, Role, RoomEvent, RoomEventPage } from "../../../../generated/gateway/types.ts";
+import { type SharedGatewayOptions, useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../../test/fixtures/test-client.ts";
-import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 /** Tokens of the tenant `acme`: its owner, two members and a viewer. */
 export const OWNER = "acme~ada";
@@ -28,9 +29,9 @@ export interface RoomsGateway extends TestGateway {
   page(token: string, roomId: string, query?: string): Promise<RoomEventPage>;
 }
 
-/** Starts a gateway whose tenant `acme` has its members. */
-export async function startRoomsGateway(options: TestGatewayOptions = {}): Promise<RoomsGateway> {
-  const gateway = await startTestGateway({ withTokens: true, ...options });
+/** Returns a gateway whose tenant `acme` has its members. */
+export async function startRoomsGateway(options: SharedGatewayOptions = {}): Promise<RoomsGateway> {
+  const gateway = await useGateway({ withTokens: true, ...options });
   const owner = await gateway.connect(OWNER);
   for (const [userId, role] of Object.entries(ROLES)) await owner.ask({ type: "manage_members", action: "add", userId, role });
   const call: RoomsGateway["call"] = async (token, method, path, body, headers = {}) => {
@@ -40,8 +41,7 @@ export async function startRoomsGateway(options: TestGatewayOptions = {}): Promi
     if (options.env?.["DATABASE_URL"] && text.includes('"CONFIG_UNAVAILABLE"')) return call(token, method, path, body, headers);
     return { status: response.status, headers: response.headers, body: text === "" ? {} : JSON.parse(text) };
   };
-  return {
-    ...gateway,
+  return Object.assign(gateway, {
     owner,
     call,
     async create(token, room) {
@@ -50,7 +50,7 @@ export async function startRoomsGateway(options: TestGatewayOptions = {}): Promi
       return answer;
     },
     page: async (token, roomId, query = "") => (await call(token, "GET", `/${roomId}/events${query}`)).body as unknown as RoomEventPage,
-  };
+  } satisfies Omit<RoomsGateway, keyof TestGateway>);
 }
 
 /** Joins a room, and waits until its events are live. */

@@ -4,6 +4,7 @@ import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { PERMISSIONS_OF } from "../../../../generated/gateway/permissions.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { answerTo, HttpClient } from "../../../transports/acp/transport/testing/http-client.ts";
 
@@ -55,7 +56,7 @@ test("a request that a member began before the removal, and completes after it, 
 });
 
 test("an API key does not get the permissions of its owner by the owner's connection of an editor", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const editor = await HttpClient.open(gateway, ADA);
   const key = await keyOf(gateway, ADA, ["session:read"]);
   const program = new HttpClient(gateway, key);

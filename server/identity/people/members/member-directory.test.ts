@@ -4,6 +4,7 @@ import { expect, test, vi } from "vitest";
 import type { Claims, Membership } from "../../../core/request/membership.ts";
 import { predefinedGrant } from "../../../core/request/role-grant.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { MemberDirectory, type MemberDirectoryOptions } from "./member-directory.ts";
 
@@ -145,7 +146,7 @@ test("an email that cannot be written down keeps nobody out, and is noted", asyn
 });
 
 test("a new role reaches connections that were opened before others came and went", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const [owner, member] = [await gateway.connect("acme~ada"), await gateway.connect("acme~bob")];
   for (let index = 0; index < 20; index++) await (await gateway.connect(`acme~user-${index}`)).close();
   collectGarbage();

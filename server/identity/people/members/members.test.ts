@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../../test/fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
@@ -23,7 +24,7 @@ async function tenantOf(gateway: TestGateway) {
 }
 
 test("the first user ever seen in a tenant becomes its owner, later ones members", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect("acme~ada");
   await gateway.connect("acme~bob");
   await gateway.connect("globex~eve");
@@ -31,7 +32,7 @@ test("the first user ever seen in a tenant becomes its owner, later ones members
 });
 
 test("of many first users at once exactly one becomes owner", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const clients = await Promise.all(Array.from({ length: 20 }, (_, index) => gateway.connect(`acme~user-${index}`)));
   const owners = Object.values(await roles(clients[0] as TestClient)).filter((role) => role === "owner");
   expect(owners).toHaveLength(1);
@@ -66,7 +67,7 @@ test.each([
   ["member", "remove", false],
   ["viewer", "remove", false],
 ] as const)("a %s may %s: %s", async (role, action, allowed) => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const tenant = await tenantOf(gateway);
   const fields = action === "add" ? { userId: "new", role: "viewer" } : action === "remove" ? { userId: "viewer" } : {};
   const client = tenant[role];
@@ -75,7 +76,7 @@ test.each([
 });
 
 test("an admin can neither make, demote nor remove an owner", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { owner, admin } = await tenantOf(gateway);
   for (const reply of [
     await admin.ask({ type: "manage_members", action: "add", userId: "new", role: "owner" }),
@@ -89,7 +90,7 @@ test("an admin can neither make, demote nor remove an owner", async () => {
 });
 
 test("the last owner can neither be removed nor demoted, even by itself; one of two can", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { owner } = await tenantOf(gateway);
   expect(await setRole(owner, "ada", "admin")).toMatchObject({ code: "LAST_OWNER" });
   expect(await owner.ask({ type: "manage_members", action: "remove", userId: "ada" })).toMatchObject({ code: "LAST_OWNER" });
@@ -99,7 +100,7 @@ test("the last owner can neither be removed nor demoted, even by itself; one of 
 });
 
 test("two owners that demote each other at once leave one", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { owner, admin } = await tenantOf(gateway);
   await setRole(owner, "admin", "owner");
   const replies = await Promise.all([setRole(owner, "admin", "viewer"), setRole(admin, "ada", "viewer")]);
@@ -111,7 +112,7 @@ test("two owners that demote each other at once leave one", async () => {
 });
 
 test("a new role counts at once, on connections that are open", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { owner, member } = await tenantOf(gateway);
   const sessionId = await member.createSession();
   await setRole(owner, "member", "viewer");
@@ -122,7 +123,7 @@ test("a new role counts at once, on connections that are open", async () => {
 });
 
 test("who is removed is disconnected and stays out until added again", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { owner, viewer } = await tenantOf(gateway);
   await owner.request({ type: "manage_members", action: "remove", userId: "viewer" }, "member_list");
   expect((await viewer.closed).code).toBe(CLOSE_CODES.FORBIDDEN);
@@ -141,7 +142,7 @@ test.each([
   ["set_role", { role: "viewer" }, "/userId"],
   ["remove", {}, "/userId"],
 ])("%s with %o is rejected and names what is missing", async (action, fields, path) => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   const reply = await owner.request({ type: "manage_members", action, ...fields }, "error");
   expect(reply).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path }] });
@@ -152,13 +153,13 @@ test.each([
   ["remove", { userId: "nobody" }, "MEMBER_NOT_FOUND"],
   ["add", { userId: "ada", role: "viewer" }, "CONFLICT"],
 ])("%s of %o is %s", async (action, fields, code) => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   expect(await owner.refusal({ type: "manage_members", action, ...fields })).toBe(code);
 });
 
 test("users of one tenant are unknown in another", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect("acme~ada");
   const eve = await gateway.connect("globex~eve");
   expect(await setRole(eve, "ada", "viewer")).toMatchObject({ code: "MEMBER_NOT_FOUND" });

@@ -3,6 +3,7 @@ import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { ROLES } from "../../../../generated/gateway/permissions.ts";
 import type { RoleDefinition } from "../../../../generated/gateway/types.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../../test/fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
@@ -18,7 +19,7 @@ const give = (client: TestClient, userId: string, customRole: string, action = "
   client.ask({ type: "manage_members", action, userId, customRole });
 
 test("predefined roles are listed first and cannot be changed", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   expect((await call(gateway, "acme~ada", "PUT", "/support", { permissions: ["session:read"] })).status).toBe(201);
   const all = (await call(gateway, "acme~ada", "GET", "")).body["items"] as RoleDefinition[];
   expect(all.map(({ name }) => name)).toEqual([...ROLES, "support"]);
@@ -55,7 +56,7 @@ test("members have the permissions of their role, and its changes reach open con
 });
 
 test("nobody grants what they lack, by a role or its assignment", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await owner.request({ type: "manage_members", action: "add", userId: "bob", role: "admin" }, "member_list");
   const admin = await gateway.connect("acme~bob");
@@ -117,7 +118,7 @@ test("nobody changes or removes a member who has more permissions", async () => 
 });
 
 test("a role in use cannot be deleted", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await call(gateway, "acme~ada", "PUT", "/support", { permissions: ["session:read"] });
   await give(owner, "bob", "support", "add");
@@ -152,7 +153,7 @@ test("after an old sign-in, roles and API keys can be read but not changed", asy
 });
 
 test("a tenant has at most as many custom roles as the limit says", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const write = (name: string, token = "acme~ada") => call(gateway, token, "PUT", `/${name}`, { permissions: [] });
   for (let count = 1; count <= LIMITS.ownRoles; count++) expect((await write(`role-${count}`)).status).toBe(201);
   expect(await write("one-more")).toMatchObject({ status: 409, body: { code: "CONFLICT" } });

@@ -1,6 +1,7 @@
 import { methods, type PromptResponse } from "@agentclientprotocol/sdk";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
-import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
+import { type SharedGatewayOptions, useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { OfficialClient, type OfficialClientOptions } from "./official-client.ts";
 
 /** Folder of a client, for tests in which it does not matter. */
@@ -22,13 +23,13 @@ export function prompt(editor: OfficialClient, sessionId: string, text: string, 
   return editor.agent.request(methods.agent.session.prompt, { sessionId, prompt: [{ type: "text", text }], ..._meta });
 }
 
-/** Starts a gateway with the agent type `scripted`, and an editor with a session of it. */
+/** Returns a gateway with the agent type `scripted`, and an editor with a session of it. */
 export async function scriptedSession(
   options: OfficialClientOptions = {},
-  gatewayOptions: TestGatewayOptions = {},
+  gatewayOptions: SharedGatewayOptions = {},
 ): Promise<{ agents: ScriptedAgents; gateway: TestGateway; editor: OfficialClient; sessionId: string }> {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ ...gatewayOptions, catalogue: agents.catalogue });
+  const gateway = await useGateway({ ...gatewayOptions, catalogue: agents.catalogue });
   const editor = await OfficialClient.connect(gateway.url, options);
   return { agents, gateway, editor, sessionId: await openSession(editor, "scripted") };
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEvent } from "../../../../../generated/gateway/types.ts";
 import { modelValidator } from "../../../../../spec/test/reference-validators.ts";
-import { startTestGateway } from "../../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../../test/fixtures/shared-gateway.ts";
 import { zipOf } from "../../../skills/testing/skill-uploads.ts";
 import { lines } from "../../testing/archives.ts";
 import { CHATGPT, CLAUDE } from "../../testing/conversations.ts";
@@ -22,7 +22,7 @@ function split(pieces: Iterable<string>, maxBytes = 10_000): JsonElement[] {
 }
 
 test("the ZIP of ChatGPT becomes sessions with the shown branch, in which a new turn runs", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = new TransferClient(gateway);
   const archive = await zipOf({
     "chat.html": "<html>",
@@ -53,7 +53,7 @@ test("the ZIP of ChatGPT becomes sessions with the shown branch, in which a new 
 });
 
 test("the JSON of Claude is read as an array, as lines and in UTF-16, and each conversation is imported once", async () => {
-  const ada = new TransferClient(await startTestGateway({ withTokens: true }));
+  const ada = new TransferClient(await useGateway({ withTokens: true }));
   const imported = await ada.import(lines('{"uuid": "cut', CLAUDE, CLAUDE));
   expect(countsOf(imported)).toEqual({ sessions: "1 done, 1 existing, 1 failed" });
   expect(imported.problems).toEqual(["error conversations.json:1 The element is not valid JSON."]);
