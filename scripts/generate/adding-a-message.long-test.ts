@@ -19,6 +19,7 @@ model CountFiles {
 }
 `;
 const SERVICE = "server/files/workspace/files-service.ts";
+const MODULES = "server/app/modules.ts";
 const METHOD = `
   async countFiles({ sessionId, ending }: { sessionId: string; ending: string }) {
     return { sessionId, path: ending, entries: [] };
@@ -40,7 +41,7 @@ test("adding a message: after generating, the compiler names the one missing met
   await using copy = await RepositoryCopy.make("server", "packages", "conformance");
   await writeFile(
     copy.path("tsconfig.json"),
-    (await readFile(copy.path("tsconfig.json"), "utf8")).replace(/"include": [^\]]*\]/, '"include": ["server", "generated"]'),
+    (await readFile(copy.path("tsconfig.json"), "utf8")).replace(/"include": [^\]]*\]/, '"include": ["server/app/process.ts"]'),
   );
 
   await appendFile(copy.path("spec/gateway/client-messages.tsp"), MESSAGE);
@@ -58,4 +59,9 @@ test("adding a message: after generating, the compiler names the one missing met
   expect(await coverage()).toEqual({ code: 1, output: expect.stringContaining("No trace exercises the message count_files.") });
   await writeFile(copy.path("conformance/traces/gateway-v1/files/count.ndjson"), TRACE.map((line) => `${JSON.stringify(line)}\n`).join(""));
   expect(await coverage()).toMatchObject({ code: 0 });
+
+  // The compiler also names the endpoints of a module that is not listed.
+  const modules = await readFile(copy.path(MODULES), "utf8");
+  await writeFile(copy.path(MODULES), modules.replace('use("webhooks", webhooksModule),', ""));
+  expect((await copy.types()).output).toContain("Property 'webhooks' is missing");
 });
