@@ -1,10 +1,13 @@
 import { randomUUID } from "node:crypto";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { replaceFile } from "../core/util/replace-file.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 
 /** Name of the file in the data folder that has the ID of the gateway's process, and an ID of its start. */
 const FILE = "process";
+/** Name of the file that says why the gateway has rejected a restart. */
+const REJECTION = "restart-rejected";
 
 /** Records this process for commands on the same host. Call it once the process handles signals. */
 export function recordProcess(dataDir: string): Promise<void> {
@@ -14,4 +17,16 @@ export function recordProcess(dataDir: string): Promise<void> {
 /** Returns the record of the gateway that started last on a data folder; null if there is none. */
 export function readProcess(dataDir: string): Promise<string | null> {
   return readFile(join(dataDir, FILE), "utf8").catch(nullIfMissing);
+}
+
+/** Records why this process has rejected a restart, for the command that has requested it. */
+export function recordRejectedRestart(dataDir: string, problems: string): Promise<void> {
+  return replaceFile(join(dataDir, REJECTION), problems);
+}
+
+/** Returns and removes the record of a rejected restart; null if there is none. */
+export async function takeRejectedRestart(dataDir: string): Promise<string | null> {
+  const problems = await readFile(join(dataDir, REJECTION), "utf8").catch(nullIfMissing);
+  if (problems !== null) await rm(join(dataDir, REJECTION), { force: true });
+  return problems;
 }

@@ -1,9 +1,9 @@
+import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../generated/gateway/limits.ts";
-import type { AgentsFile, RoomsFile } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
-import { ASSISTANT, assistantFor } from "../agents/default-assistant.ts";
+import { ASSISTANT } from "../agents/default-assistant.ts";
 import type { Podium } from "../agents/podium/podium.ts";
-import { type Config, ConfigError } from "../core/config/environment.ts";
+import type { Config } from "../core/config/environment.ts";
 import { createLogger, type Logger, standardOutputAnd } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";
 import type { Telemetry } from "../core/observability/otlp.ts";
@@ -13,14 +13,18 @@ import { ownVersion } from "../core/util/own-version.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import { devVerifier, type TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { type App, startApp } from "./app.ts";
-import { type Bootstrap, EXIT_FAILURE, orExit } from "./bootstrap.ts";
+import { type Bootstrap, EXIT_CONFIG, EXIT_FAILURE, orExit } from "./bootstrap.ts";
+import { configuredAgents, configuredRooms } from "./configured-files.ts";
 import { joinCluster } from "./core.ts";
-import { recordProcess } from "./gateway-process.ts";
+import { recordProcess, recordRejectedRestart } from "./gateway-process.ts";
 
 /** Time before the end of `shutdownTime` at which the process exits even if the shutdown is not complete, in ms. */
 const SHUTDOWN_MARGIN_MS = 500;
 /** Exit code of sysexits.h for a temporary failure, after which supervisors start a service again. */
 const EXIT_RESTART = 75;
+const CHECK_CONFIG = fileURLToPath(new URL("./commands/check-config/main.ts", import.meta.url));
+/** Time limit of `CHECK_CONFIG`, in ms. */
+const CHECK_MS = 30_000;
 
 /** Runs the gateway until a signal ends it. */
 export async function main({ config, listener }: Bootstrap): Promise<void> {
@@ -63,7 +67,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     metrics,
     log,
   }).catch(startupFailed);
-  endOnSignals(app, log);
+  endOnSignals(app, config.dataDir, log);
   await recordProcess(config.dataDir).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
@@ -71,10 +75,6 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   process.stdout.write(`Diminuendo listens on http://${host}:${port}${mode}\n`);
   if (app.notice !== null) process.stdout.write(`${app.notice}\n`);
   if (config.ollamaUrl !== null) void addOllama(config.ollamaUrl, catalogue, log);
-}
-
-async function configuredRooms({ roomsFile }: Config): Promise<RoomsFile> {
-  return roomsFile === null ? {} : (await import("../features/rooms/rooms-file.ts")).readRoomsFile(roomsFile);
 }
 
 async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | null> {
@@ -89,19 +89,6 @@ async function addOllama(url: string, catalogue: AgentCatalogue, log: Logger): P
   const found = await findOllama(url);
   catalogue.add({ [ASSISTANT]: found });
   log.info({ model: found.model }, "found a model of Ollama");
-}
-
-/** Returns the agents of `AGENTS_FILE`. Without it, a provider's key in the environment is sufficient for an agent. */
-async function configuredAgents({ agentsFile, podium }: Config): Promise<AgentsFile> {
-  if (agentsFile === null) {
-    const assistant = assistantFor(process.env);
-    return assistant === null ? {} : { [ASSISTANT]: assistant };
-  }
-  const { readAgentsFile } = await import("../agents/agents-file.ts");
-  const agents = await readAgentsFile(agentsFile);
-  const onPodium = Object.keys(agents).filter((agentType) => agents[agentType]?.runtime === "podium");
-  if (podium !== null || onPodium.length === 0) return agents;
-  throw new ConfigError([`PODIUM_URL: must be set, because agents of AGENTS_FILE run on Podium: ${onPodium.join(", ")}.`]);
 }
 
 async function identityFor(
@@ -129,7 +116,7 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 
-function endOnSignals(app: App, log: Logger): void {
+function endOnSignals(app: App, dataDir: string, log: Logger): void {
   let ending = false;
   const end = async (signal?: NodeJS.Signals) => {
     // A second signal forces an immediate exit.
@@ -145,9 +132,25 @@ function endOnSignals(app: App, log: Logger): void {
   };
   process.on("SIGTERM", end);
   process.on("SIGINT", end);
-  process.on("SIGUSR2", end);
+  process.on("SIGUSR2", async (signal) => {
+    const problems = await configProblems();
+    if (ending) return;
+    if (problems === null) return end(signal);
+    log.error({ problems }, "restart rejected");
+    await recordRejectedRestart(dataDir, problems).catch((error: unknown) => log.warn({ error }, "recording the rejection failed"));
+  });
   process.on("SIGQUIT", () => app.drain.begin());
   void app.drain.done.then(() => (ending ? undefined : end()));
+}
+
+/** Returns why the installed version would not start with this configuration; null if no reason is known. */
+async function configProblems(): Promise<string | null> {
+  const { execFile } = await import("node:child_process");
+  return new Promise((resolve) => {
+    execFile(process.execPath, [CHECK_CONFIG], { timeout: CHECK_MS }, (error, _stdout, stderr) =>
+      resolve(error?.code === EXIT_CONFIG ? stderr.trim() : null),
+    );
+  });
 }
 
 /** Replaces this process by a new gateway with the same arguments and environment. Where Node.js cannot do that, a supervisor has to. */

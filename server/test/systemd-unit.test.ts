@@ -78,7 +78,7 @@ class Service {
   }
 }
 
-test("the unit starts, reloads and stops the gateway, and a turn survives the reload and a crash", async () => {
+test("the unit starts, reloads and stops the gateway, rejects a reload with an invalid file, and a turn survives the reload and a crash", async () => {
   expect(UNIT).toMatch(/^KillMode=process$/m);
   const folder = await temporaryFolder();
   const [dataDir, AGENTS_FILE] = [join(folder, "data"), join(folder, "agents.json")];
@@ -94,6 +94,11 @@ test("the unit starts, reloads and stops the gateway, and a turn survives the re
   await first.request({ type: "run_turn", sessionId, text: "permission" }, "ack");
   const { requestId } = await first.next("permission_requested");
   const [pid, firstStart] = [service.mainPid, await readProcess(dataDir)];
+
+  await writeFile(AGENTS_FILE, "{");
+  await expect(service.reload()).rejects.toMatchObject({ code: 1, stderr: expect.stringMatching(/AGENTS_FILE.*keeps running/s) });
+  expect(await first.ask({ type: "ping" })).toMatchObject({ type: "pong" });
+  await writeFile(AGENTS_FILE, JSON.stringify({ test: testAgentEntry() }));
 
   const second = await TestClient.connect(await service.reload(), token);
   await first.closed;

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { readFact } from "../../../core/platform/gateway-facts.ts";
-import { readProcess } from "../../gateway-process.ts";
+import { readProcess, takeRejectedRestart } from "../../gateway-process.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { openHost } from "../operator/host.ts";
 import { signalGateway } from "../operator/signal-gateway.ts";
@@ -12,13 +12,16 @@ const PAUSE_MS = 50;
 /**
  * Lets the gateway of a data folder start again, and waits until it is back.
  *
- * @throws CommandFailure if none runs, or it does not come back
+ * @throws CommandFailure if none runs, its configuration is invalid, or it does not come back
  */
 export async function restartGateway(dataDir: string): Promise<void> {
   const before = await readProcess(dataDir);
+  await takeRejectedRestart(dataDir);
   signalGateway(dataDir, before ?? (await readFormerRecord(dataDir)), "SIGUSR2");
   const deadline = performance.now() + PATIENCE_MS;
   while ((await readProcess(dataDir)) === before) {
+    const problems = await takeRejectedRestart(dataDir);
+    if (problems !== null) throw new CommandFailure(`${problems}\nThe gateway keeps running with its previous configuration.`);
     if (performance.now() > deadline)
       throw new CommandFailure("The gateway was told to restart, but is not back after 60 seconds. See its log.");
     await delay(PAUSE_MS);

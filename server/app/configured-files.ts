@@ -1,0 +1,21 @@
+import type { AgentsFile, RoomsFile } from "../../generated/gateway/types.ts";
+import { ASSISTANT, assistantFor } from "../agents/default-assistant.ts";
+import { type Config, ConfigError } from "../core/config/environment.ts";
+
+/** Returns the agents of `AGENTS_FILE`. Without it, a provider's key in the environment is sufficient for an agent. */
+export async function configuredAgents({ agentsFile, podium }: Config): Promise<AgentsFile> {
+  if (agentsFile === null) {
+    const assistant = assistantFor(process.env);
+    return assistant === null ? {} : { [ASSISTANT]: assistant };
+  }
+  const { readAgentsFile } = await import("../agents/agents-file.ts");
+  const agents = await readAgentsFile(agentsFile);
+  const onPodium = Object.keys(agents).filter((agentType) => agents[agentType]?.runtime === "podium");
+  if (podium !== null || onPodium.length === 0) return agents;
+  throw new ConfigError([`PODIUM_URL: must be set, because agents of AGENTS_FILE run on Podium: ${onPodium.join(", ")}.`]);
+}
+
+/** Returns the rooms of `ROOMS_FILE`. */
+export async function configuredRooms({ roomsFile }: Config): Promise<RoomsFile> {
+  return roomsFile === null ? {} : (await import("../features/rooms/rooms-file.ts")).readRoomsFile(roomsFile);
+}
