@@ -9,6 +9,7 @@ import { SQLITE_EXCEPTIONS } from "./exceptions.ts";
 import { gatewaySchemas, openSchema } from "./schemas.ts";
 import { sqliteProblems } from "./sqlite-problems.ts";
 import { findStatements, isForPostgres, readSources, report } from "./statements.ts";
+import { ownershipProblems } from "./table-owners.ts";
 
 /** Returns a function that lists the databases which the statements of a file may be meant for, the likeliest first. */
 async function openSchemas(): Promise<(path: string) => Database.Database[]> {
@@ -23,18 +24,20 @@ async function openSchemas(): Promise<(path: string) => Database.Database[]> {
   const gateway = gatewaySchemas();
   return (path) => {
     if (path.startsWith("server/identity/provider/")) return [accounts];
+    if (path.startsWith("server/features/search/index/")) return [search, ...gateway];
     return path.startsWith("packages/rooms/") ? [embedded] : [...gateway, search];
   };
 }
 
-test("no statement for SQLite reads more rows as the data grows, except those that are listed with a reason", async () => {
+test("without a reason, no statement for SQLite reads more rows as the data grows, or uses the table of another module", async () => {
   const schemasOf = await openSchemas();
-  const statements = findStatements(readSources());
+  const code = readSources();
+  const statements = findStatements(code);
   const problems = statements.flatMap((statement) => sqliteProblems(statement, schemasOf(statement.path)));
   // The code of clusters has statements for both, and `query-plans.cluster-test.ts` checks the others.
   const forSqlite = problems.filter(({ statement, fault }) => !isForPostgres(statement) || fault.startsWith("scans"));
   expect(statements.length).toBeGreaterThan(500);
-  expect(report(forSqlite, SQLITE_EXCEPTIONS)).toEqual([]);
+  expect([...report(forSqlite, SQLITE_EXCEPTIONS), ...ownershipProblems(statements, code, schemasOf)]).toEqual([]);
 });
 
 /** Returns the faults in a source file with statements for a registry. */
@@ -74,4 +77,23 @@ test("a statement is checked with each argument of its function, and with each o
   const byList = `const conditions = ["sequence > ?"]; ${sql('conditions.join(" AND ")')};`;
   expect(faultsIn(byList)).toEqual([]);
   expect(faultsIn(`${byList} if (actor) conditions.push("actor = ?");`)).toEqual(["scans journal"]);
+});
+
+const STORE = 'run("INSERT INTO roles (name) VALUES (?)"); run("DELETE FROM roles WHERE name = ?");';
+const READ = 'run("SELECT * FROM roles JOIN journal ON subject = name");';
+const WRITE = 'run("UPDATE roles SET version = 1");';
+
+test.each([
+  ["roles/lists/list.ts", `${READ} ${WRITE}`, []],
+  ["reports/list.ts", READ, ["list.ts:1 reads roles, which belongs to server/features/roles/"]],
+  ["reports/list.ts", `${READ} // @reads roles: sorts by them.`, []],
+  ["reports/list.ts", `${WRITE} // @reads roles: sorts by them.`, ["list.ts:1 writes roles", "needless reason"]],
+  ["reports/list.ts", `${WRITE} // @writes roles:`, ["list.ts:1 writes roles"]],
+])("the check of owners in %s with %s", (path, source, problems) => {
+  const code = new Map([
+    ["server/features/roles/role-store.ts", STORE],
+    [`server/features/${path}`, source],
+  ]);
+  const schemas = gatewaySchemas();
+  expect(ownershipProblems(findStatements(code), code, () => schemas)).toEqual(problems.map((part) => expect.stringContaining(part)));
 });

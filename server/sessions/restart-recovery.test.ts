@@ -5,7 +5,8 @@ import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { storedEvents } from "../core/storage/testing/test-storage.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { SessionList } from "./session-list.ts";
-import { insertSession, newRecord } from "./session-record.ts";
+import { newRecord } from "./session-record.ts";
+import { insertSession } from "./session-store.ts";
 import { openTestSessions } from "./testing/test-sessions.ts";
 
 const TENANT = "crashed";

@@ -6,8 +6,8 @@ import { OwnedElsewhereError } from "../core/util/gateways.ts";
 import { BackgroundRecovery } from "./background-recovery.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { SessionOwners } from "./session-owners.ts";
-import type { SessionRow } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { liveSessions } from "./session-store.ts";
 
 export interface RestartRecoveryOptions {
   readonly storage: Pick<Storage, "query">;
@@ -28,8 +28,6 @@ interface LiveSessions {
   readonly working: string[];
   readonly idle: string[];
 }
-
-const LIVE = "SELECT id, status, queued_turns, is_copying FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
 
 /** Whether a session has an agent, and no running turn. */
 export function hasIdleAgent(status: SessionStatus): boolean {
@@ -94,13 +92,11 @@ export class RestartRecovery {
   /** Reads the sessions of a tenant that need a recovery unless a gateway has them in memory. */
   async live(tenantId: string): Promise<LiveSessions> {
     const { storage, owners } = this.#options;
-    type Row = Pick<SessionRow, "id" | "status" | "queued_turns" | "is_copying">;
-    const rows = await storage.query<Row>({ kind: "registry", tenantId }, LIVE, []);
     const live: LiveSessions = { working: [], idle: [] };
-    for (const { id, status, queued_turns, is_copying } of rows) {
+    for (const { id, status, queuedTurns, isCopying } of await liveSessions(storage, tenantId)) {
       // A request is copying this fork. In a cluster, its claim protects it.
-      if (is_copying === 1 && owners === undefined) continue;
-      (hasIdleAgent(status) && queued_turns === 0 ? live.idle : live.working).push(id);
+      if (isCopying && owners === undefined) continue;
+      (hasIdleAgent(status) && queuedTurns === 0 ? live.idle : live.working).push(id);
     }
     return live;
   }

@@ -5,7 +5,8 @@ import { expect, test } from "vitest";
 import { REGISTRY_MIGRATIONS } from "../core/storage/schema.ts";
 import { openTestStorage } from "../core/storage/testing/test-storage.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
-import { fromRow, insertSession, newRecord, type SessionRow, toSession } from "./session-record.ts";
+import { newRecord, toSession } from "./session-record.ts";
+import { insertSession, readSessions } from "./session-store.ts";
 
 const TENANT = "dev";
 const registry = { kind: "registry", tenantId: TENANT } as const;
@@ -15,8 +16,8 @@ const session = (id: string, cwd: string | null, updatedAt = 1) =>
 test("a session has the cwd that it was opened for; without one, the field is missing", async () => {
   const { storage } = await openTestStorage();
   await storage.transact(registry, [insertSession(session("a", "/home/ada/überall 💡")), insertSession(session("b", null))]);
-  const rows = await storage.query<SessionRow>(registry, "SELECT * FROM sessions ORDER BY id", []);
-  const [withFolder, without] = rows.map((row) => toSession(fromRow(row)));
+  const rows = await readSessions(storage, TENANT, ["a", "b"]);
+  const [withFolder, without] = rows.map(toSession);
   expect(withFolder?.cwd).toBe("/home/ada/überall 💡");
   expect(without).not.toHaveProperty("cwd");
 });
@@ -59,7 +60,7 @@ test("sessions in a registry of an older version have no cwd, and new ones can h
   database.pragma("user_version = 2");
   database.close();
   await first.storage.transact(registry, [insertSession(session("new", "/home/ada"))]);
-  const rows = await first.storage.query<SessionRow>(registry, "SELECT * FROM sessions ORDER BY id", []);
+  const rows = await readSessions(first.storage, TENANT, ["new", "old"]);
   expect(rows.map(({ id, cwd }) => [id, cwd])).toEqual([
     ["new", "/home/ada"],
     ["old", null],

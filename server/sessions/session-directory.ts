@@ -7,8 +7,9 @@ import { RestartRecovery } from "./restart-recovery.ts";
 import { SessionBuilder, type SessionBuilderOptions } from "./session-builder.ts";
 import { SessionLoader, type SessionLoaderOptions } from "./session-loader.ts";
 import { SessionMemory, type SessionMemoryOptions } from "./session-memory.ts";
-import { insertSession, type NewSession, newRecord, type SessionRecord } from "./session-record.ts";
+import { type NewSession, newRecord, type SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { insertSession, setSessionFields } from "./session-store.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 
 const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: false };
@@ -151,10 +152,6 @@ export class SessionDirectory {
     fill: (record: SessionRecord, log: SessionLog) => Promise<ReadTurn | null>,
     keep: (record: SessionRecord) => Statement[],
   ): Promise<SessionRuntime> {
-    const copying = (isCopying: number, id: string) => ({
-      sql: "UPDATE sessions SET is_copying = ? WHERE id = ?",
-      params: [isCopying, id],
-    });
     const complete = async (record: SessionRecord) => {
       const log = new SessionLog(this.#options.log, tenantId, record.id, 0);
       try {
@@ -163,7 +160,10 @@ export class SessionDirectory {
         runtime.endForkedTurn(openTurn);
         this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
         await log.whenCommitted(log.lastSeq);
-        await this.#options.storage.transact({ kind: "registry", tenantId }, [copying(0, record.id), ...keep(record)]);
+        await this.#options.storage.transact({ kind: "registry", tenantId }, [
+          setSessionFields(record.id, { isCopying: false }),
+          ...keep(record),
+        ]);
         return runtime;
       } catch (error) {
         // In a cluster, the claim stays until this function has ended.
@@ -172,7 +172,7 @@ export class SessionDirectory {
         throw error;
       }
     };
-    return this.#register(tenantId, session, (created) => [copying(1, created.id), ...also(created)], complete);
+    return this.#register(tenantId, session, (created) => [setSessionFields(created.id, { isCopying: true }), ...also(created)], complete);
   }
 
   async #register(

@@ -18,6 +18,7 @@ import type { SessionDirectory } from "./session-directory.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import type { SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { setSessionFields } from "./session-store.ts";
 import type { SessionsService } from "./sessions-service.ts";
 import { type ReadTurn, trackTurn } from "./state/open-turn.ts";
 
@@ -52,10 +53,7 @@ export class SessionForker {
     const fork = await this.#options.directory.createFrom(
       call.membership.tenantId,
       { agentType, name: name ?? original, projectId, metadata, cwd, repository, createdBy: call.membership.userId },
-      (record) => [
-        { sql: "UPDATE sessions SET copied_seq = ? WHERE id = ?", params: [untilSeq, record.id] },
-        creationEntry(call.origin, record, source.record.id),
-      ],
+      (record) => [setSessionFields(record.id, { copiedSeq: untilSeq }), creationEntry(call.origin, record, source.record.id)],
       (record, log) => this.#fill(source, untilSeq, record, log),
       keep,
     );

@@ -2,13 +2,13 @@ import type { ListSessionsReceived } from "../../generated/gateway/handlers.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { isDelayed } from "../../packages/event-log/storage-error.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
-import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import type { RemoteSessions } from "./remote-sessions.ts";
 import { hasIdleAgent } from "./restart-recovery.ts";
 import type { SessionDirectory } from "./session-directory.ts";
-import { fromRow, type SessionRow, toSession } from "./session-record.ts";
+import { type SessionRecord, toSession } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { listSessions } from "./session-store.ts";
 
 /** Filter and pagination parameters of a list of sessions. */
 export type SessionFilter = Omit<ListSessionsReceived, "type" | "ref">;
@@ -34,35 +34,18 @@ export class SessionList {
     { includeArchived, projectId, cwd, query, limit, cursor }: SessionFilter,
   ): Promise<{ sessions: Session[]; nextCursor: string | null }> {
     await this.#storage.applyWal({ tenantId });
-    const conditions = includeArchived ? ["1"] : ["archived = 0"];
-    const params: (string | number)[] = [];
-    if (projectId !== undefined) {
-      conditions.push("project_id = ?");
-      params.push(projectId);
-    }
-    if (cwd !== undefined) {
-      // Sessions without a folder are presented as sessions of the root folder.
-      conditions.push(cwd === "/" ? "(cwd IS NULL OR cwd = ?)" : "cwd = ?");
-      params.push(cwd);
-    }
-    const words = foldText(query ?? "").trim();
-    if (words !== "") {
-      conditions.push(`${CONTAINS_WORDS}(name, ?)`);
-      params.push(words);
-    }
-    if (cursor !== undefined) {
-      const [updatedAt, id] = decodeCursor<Position>(cursor, ["number", "string"]);
-      conditions.push("(updated_at, id) < (?, ?)");
-      params.push(updatedAt, id);
-    }
-    const rows = await this.#storage.query<SessionRow>(
-      { kind: "registry", tenantId },
-      `SELECT * FROM sessions WHERE ${conditions.join(" AND ")} ORDER BY updated_at DESC, id DESC LIMIT ?`,
-      [...params, limit + 1],
-    );
+    const after = cursor === undefined ? undefined : decodeCursor<Position>(cursor, ["number", "string"]);
+    const rows = await listSessions(this.#storage, tenantId, {
+      includeArchived,
+      projectId,
+      cwd,
+      search: query ?? "",
+      after,
+      limit: limit + 1,
+    });
     const page = rows.slice(0, limit);
     const last = page.at(-1);
-    const nextCursor = rows.length > limit && last !== undefined ? encodeCursor([last.updated_at, last.id]) : null;
+    const nextCursor = rows.length > limit && last !== undefined ? encodeCursor([last.updatedAt, last.id]) : null;
     return { sessions: await this.#present(tenantId, page), nextCursor };
   }
 
@@ -78,14 +61,14 @@ export class SessionList {
   }
 
   /** Returns the current state of sessions, whose rows may lag behind their owners, or wait for their recovery after a restart. */
-  async #present(tenantId: string, rows: readonly SessionRow[]): Promise<Session[]> {
+  async #present(tenantId: string, rows: readonly SessionRecord[]): Promise<Session[]> {
     const idle = rows.filter(({ id, status }) => hasIdleAgent(status) && !this.#sessions.loaded(tenantId, id)).map(({ id }) => id);
     const ended = new Set(await this.#sessions.recovery.withoutAgent(idle));
     const sessions = await Promise.all(
       rows.map(async (row) => {
         const session = await this.#sessions.loaded(tenantId, row.id)?.catch(() => undefined);
         if (session !== undefined) return committedSession(session, () => row);
-        return toSession(fromRow(ended.has(row.id) ? { ...row, status: "inactive" } : row));
+        return toSession(ended.has(row.id) ? { ...row, status: "inactive" } : row);
       }),
     );
     if (this.remote === null) return sessions;
@@ -107,13 +90,13 @@ function isChanging({ status, repository }: Session): boolean {
  *
  * @param stored reads the row from the registry. It is older, and used while the disk is full.
  */
-export async function committedSession(session: SessionRuntime, stored: () => SessionRow | Promise<SessionRow>): Promise<Session> {
+export async function committedSession(session: SessionRuntime, stored: () => SessionRecord | Promise<SessionRecord>): Promise<Session> {
   const seen = toSession(session.record);
   try {
     await session.log.whenPersisted();
     return seen;
   } catch (error) {
     if (!isDelayed(error)) throw error;
-    return toSession(fromRow(await stored()));
+    return toSession(await stored());
   }
 }

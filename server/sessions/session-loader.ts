@@ -10,8 +10,8 @@ import { SessionLog } from "./log/session-log.ts";
 import type { SessionBuilder, SessionBuilderOptions } from "./session-builder.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import type { SessionOwners } from "./session-owners.ts";
-import { fromRow, type SessionRow } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 
 export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "warn"> {
   log: EventLog;
@@ -44,15 +44,15 @@ export class SessionLoader {
    */
   async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     const { storage, owners } = this.#options;
-    if ((await this.#row(tenantId, sessionId)) === undefined) throw sessionNotFound(sessionId);
+    if ((await readSession(storage, tenantId, sessionId)) === null) throw sessionNotFound(sessionId);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
     if (hydrated !== null) await this.#finishRestore(tenantId, sessionId);
-    const row = await this.#row(tenantId, sessionId);
-    if (hydrated === null || row === undefined) throw sessionNotFound(sessionId);
+    const row = await readSession(storage, tenantId, sessionId);
+    if (hydrated === null || row === null) throw sessionNotFound(sessionId);
     if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
     const { running } = hydrated;
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
-    const record = { ...fromRow(row), status, lastSeq, inputTokens, outputTokens, cost, epoch };
+    const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch };
     const runtime = this.#builder.build(tenantId, record, new SessionLog(this.#options.log, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
@@ -77,8 +77,8 @@ export class SessionLoader {
   }
 
   /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */
-  async #settleClaimed(tenantId: string, row: SessionRow, lastSeq: number): Promise<void> {
-    if (row.is_copying === 0) return this.#releaseCredits(tenantId, row.id);
+  async #settleClaimed(tenantId: string, row: StoredSession, lastSeq: number): Promise<void> {
+    if (!row.isCopying) return this.#releaseCredits(tenantId, row.id);
     await new SessionLog(this.#options.log, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
     throw sessionNotFound(row.id);
   }
@@ -93,18 +93,10 @@ export class SessionLoader {
     await StagedRestore.finish(storage.layout, sessionId, isCommitted, (message, error) => warn(tenantId, sessionId, message, error));
   }
 
-  async #row(tenantId: string, sessionId: string): Promise<SessionRow | undefined> {
-    const [row] = await this.#options.storage.query<SessionRow>({ kind: "registry", tenantId }, "SELECT * FROM sessions WHERE id = ?", [
-      sessionId,
-    ]);
-    return row;
-  }
-
   /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */
   async #deleteIncomplete(tenantId: string): Promise<void> {
     const { storage, log, warn } = this.#options;
-    const sql = "SELECT id FROM sessions WHERE is_copying = 1";
-    for (const { id } of await storage.query<{ id: string }>({ kind: "registry", tenantId }, sql, [])) {
+    for (const { id } of await incompleteForks(storage, tenantId)) {
       const deleting = new SessionLog(log, tenantId, id, 0).recordDeletion(BY_GATEWAY);
       await deleting.catch((error: unknown) => warn(tenantId, id, "deleting an incomplete fork failed", error));
     }

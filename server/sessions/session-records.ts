@@ -1,7 +1,8 @@
 import type { Storage } from "../core/storage/storage.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { sessionNotFound } from "./session-not-found.ts";
-import { fromRow, type SessionRecord, type SessionRow } from "./session-record.ts";
+import type { SessionRecord } from "./session-record.ts";
+import { readSession } from "./session-store.ts";
 
 /** Finds the records of sessions without loading the sessions, and so without owning them in a cluster. */
 export class SessionRecords {
@@ -23,8 +24,8 @@ export class SessionRecords {
     // A failure to load it is reported to the caller who needs the session itself.
     const loaded = await this.#sessions.loaded(tenantId, sessionId)?.catch(() => undefined);
     if (loaded !== undefined) return loaded;
-    const [row] = await this.#storage.query<SessionRow>({ kind: "registry", tenantId }, "SELECT * FROM sessions WHERE id = ?", [sessionId]);
-    if (row === undefined) throw sessionNotFound(sessionId);
-    return { record: fromRow(row) };
+    const record = await readSession(this.#storage, tenantId, sessionId);
+    if (record === null) throw sessionNotFound(sessionId);
+    return { record };
   }
 }

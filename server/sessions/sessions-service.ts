@@ -31,9 +31,10 @@ import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { committedSession, type SessionList } from "./session-list.ts";
 import { sessionNotFound } from "./session-not-found.ts";
-import { applyChange, type SessionChange, type SessionRecord, type SessionRow, toSession, updateSession } from "./session-record.ts";
+import { applyChange, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
 import type { SessionDefaults, SessionRepositories } from "./session-repositories.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { readSession, replaceName, setSessionFields, updateSession } from "./session-store.ts";
 import { titleOf } from "./session-title.ts";
 
 /** Maximum time for a model to name a session, in ms. */
@@ -148,11 +149,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async #setName(name: string, session: SessionRuntime, tenantId: string): Promise<boolean> {
     const { record } = session;
     const { storage, broadcaster, warn } = this.#options;
-    const naming = {
-      sql: "UPDATE sessions SET name = ? WHERE id = ? AND name = ?",
-      params: [name, record.id, record.name],
-      expectChanges: 1,
-    };
+    const naming = replaceName(record, name);
     try {
       await this.#changes.run(record.id, async () => {
         await storage.transact({ kind: "registry", tenantId }, [naming, changeEntry(BY_GATEWAY, record, { ...record, name })]);
@@ -177,8 +174,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const { progress, ...stored } = repository;
     record.repository = repository;
     if (progress === undefined) {
-      const statement = { sql: "UPDATE sessions SET repository = ? WHERE id = ?", params: [JSON.stringify(stored), sessionId] };
-      await storage.transact({ kind: "registry", tenantId }, [statement]);
+      await storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, { repository: stored })]);
     }
     await broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId });
   }
@@ -228,10 +224,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   /** The committed state of a session, as sent to clients. */
   async present({ session, membership: { tenantId } }: SessionCall): Promise<Session> {
     const { id } = session.record;
-    const registry = { kind: "registry", tenantId } as const;
     return committedSession(session, async () => {
-      const [row] = await this.#options.storage.query<SessionRow>(registry, "SELECT * FROM sessions WHERE id = ?", [id]);
-      if (row === undefined) throw sessionNotFound(id);
+      const row = await readSession(this.#options.storage, tenantId, id);
+      if (row === null) throw sessionNotFound(id);
       return row;
     });
   }

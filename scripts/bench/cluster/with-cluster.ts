@@ -6,7 +6,8 @@ import { openCluster } from "../../../server/cluster/open-cluster.ts";
 import { type ClusterConfig, readCluster } from "../../../server/core/config/cluster.ts";
 import { createLogger } from "../../../server/core/observability/logger.ts";
 import { SessionLog } from "../../../server/sessions/log/session-log.ts";
-import { insertSession, newRecord } from "../../../server/sessions/session-record.ts";
+import { newRecord } from "../../../server/sessions/session-record.ts";
+import { insertSession } from "../../../server/sessions/session-store.ts";
 import { Postgres } from "../../cluster/postgres.ts";
 import { inTemporaryFolder } from "../processes.ts";
 

@@ -3,7 +3,8 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { EventLog } from "../../../packages/event-log/event-log.ts";
 import { Storage } from "../../../server/core/storage/storage.ts";
 import { SessionLog } from "../../../server/sessions/log/session-log.ts";
-import { insertSession, newRecord } from "../../../server/sessions/session-record.ts";
+import { newRecord } from "../../../server/sessions/session-record.ts";
+import { insertSession } from "../../../server/sessions/session-store.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 

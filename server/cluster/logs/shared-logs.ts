@@ -2,6 +2,7 @@ import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { readSession } from "../../sessions/session-store.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
 import type { LocalCopies } from "../changes/copies.ts";
 import type { Entry } from "../changes/entries.ts";
@@ -178,8 +179,7 @@ export class SharedLogs {
   async #beginCopy(sessionId: string, tenantId: string): Promise<Copy | undefined> {
     const { changes, local } = this.#options;
     await changes.sync();
-    const rows = await local.query({ kind: "registry", tenantId }, "SELECT 1 FROM sessions WHERE id = ?", [sessionId]);
-    if (rows.length > 0) this.#copies.set(sessionId, newCopy(tenantId, true));
+    if ((await readSession(local, tenantId, sessionId)) !== null) this.#copies.set(sessionId, newCopy(tenantId, true));
     return this.#copies.get(sessionId);
   }
 

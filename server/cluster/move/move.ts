@@ -3,6 +3,7 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { DatabasePool } from "../../core/storage/database-pool.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { ConnectError } from "../../core/util/postgres-client.ts";
+import { READ_EPOCHS } from "../../sessions/session-store.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 import { migrate } from "../database/schema.ts";
@@ -54,5 +55,5 @@ export function tenantsIn(layout: Layout): string[] {
 }
 
 export function sessionsOf(pool: DatabasePool, tenantId: string): { id: string; epoch: string }[] {
-  return pool.get({ kind: "registry", tenantId }).statement("SELECT id, epoch FROM sessions").all() as { id: string; epoch: string }[];
+  return pool.get({ kind: "registry", tenantId }).statement(READ_EPOCHS).all() as { id: string; epoch: string }[];
 }

@@ -9,6 +9,7 @@ import { createLogger } from "../../core/observability/logger.ts";
 import { BY_HOST, platformEvent } from "../../core/platform/platform-entry.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
+import { setEpochs } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Query } from "../database/database.ts";
 import { DECLARE_GONE } from "../membership/statements.ts";
@@ -62,7 +63,7 @@ async function endGateways(query: Query): Promise<void> {
 
 async function renewEpochs({ storage, database }: Cluster): Promise<number> {
   // Every gateway runs the statement, so it cannot generate the value itself.
-  const renewal = { sql: "UPDATE sessions SET epoch = ?", params: [randomUUID()] };
+  const renewal = setEpochs(randomUUID());
   let sessions = 0;
   for (const tenantId of await storage.registries()) {
     const [count = 0] = await storage.transact({ kind: "registry", tenantId }, [renewal]);

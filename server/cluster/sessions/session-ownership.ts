@@ -2,7 +2,7 @@ import type { HydratedSession } from "../../core/storage/log-applier.ts";
 import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
 import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionOwners } from "../../sessions/session-owners.ts";
-import type { SessionRow } from "../../sessions/session-record.ts";
+import { readSession } from "../../sessions/session-store.ts";
 import type { Claims } from "../claims/claims.ts";
 import type { GuardedHosts } from "../guard/guarded-hosts.ts";
 import { SessionTally } from "../logs/session-tally.ts";
@@ -77,12 +77,9 @@ export class SessionOwnership implements SessionOwners {
 
   async #tally(tenantId: string, sessionId: string, hydrated: HydratedSession | null): Promise<void> {
     const { local, logs } = this.#storage;
-    const sql = "SELECT agent_type, copied_seq FROM sessions WHERE id = ?";
-    const [row] = await local.query<Pick<SessionRow, "agent_type"> & { copied_seq: number }>({ kind: "registry", tenantId }, sql, [
-      sessionId,
-    ]);
+    const row = await readSession(local, tenantId, sessionId);
     const queuedTurnIds = hydrated?.queued.map(({ turnId }) => turnId) ?? [];
-    const start = { sessionId, agentType: row?.agent_type ?? "", copiedSeq: row?.copied_seq ?? 0, queuedTurnIds };
+    const start = { sessionId, agentType: row?.agentType ?? "", copiedSeq: row?.copiedSeq ?? 0, queuedTurnIds };
     logs.tally(sessionId, new SessionTally({ ...start, totals: hydrated?.row ?? EMPTY_TOTALS }));
   }
 }

@@ -1,5 +1,6 @@
 import { domainToASCII } from "node:url";
 import type { Origin } from "../storage/journal-entry.ts";
+import type { Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
 
@@ -78,4 +79,9 @@ export class EmailDomains {
 
 function subjectOf(domain: string): string {
   return `mail-domains/${domain}`;
+}
+
+/** Returns the statement that removes the domains of a purged tenant. */
+export function deleteEmailDomains(tenantId: string): Statement {
+  return { sql: "DELETE FROM mail_domains WHERE tenant_id = ?", params: [tenantId] };
 }

@@ -1,3 +1,4 @@
+import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { readFact, writeFact } from "./gateway-facts.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
@@ -102,4 +103,15 @@ export class MembershipIndex {
     const sql = "INSERT OR IGNORE INTO memberships (user_id, tenant_id) SELECT value, ? FROM json_each(?)";
     await this.#options.database.transact([{ sql, params: [tenantId, JSON.stringify(userIds)] }]);
   }
+}
+
+/** Returns the statement that removes a purged tenant from the index. */
+export function deleteMemberships(tenantId: string): Statement {
+  return { sql: "DELETE FROM memberships WHERE tenant_id = ?", params: [tenantId] };
+}
+
+/** Lists the present and former members of a tenant that the index has. */
+export async function indexedUsers(database: PlatformDatabase, tenantId: string): Promise<string[]> {
+  const rows = await database.query<{ user_id: string }>("SELECT user_id FROM memberships WHERE tenant_id = ?", [tenantId]);
+  return rows.map(({ user_id: userId }) => userId);
 }

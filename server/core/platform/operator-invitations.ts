@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { hashOfToken, newToken } from "../security/random-token.ts";
 import type { Origin } from "../storage/journal-entry.ts";
+import type { Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
 
@@ -120,4 +121,9 @@ export class OperatorInvitations {
 /** Whether a token may be that of an operator. Those of the invitations to tenants contain a dot. */
 function isOperatorToken(token: string): boolean {
   return !token.includes(".");
+}
+
+/** Returns the statement that removes the invitations to a purged tenant. */
+export function deleteOperatorInvitations(tenantId: string): Statement {
+  return { sql: "DELETE FROM operator_invitations WHERE tenant_id = ?", params: [tenantId] };
 }

@@ -29,3 +29,8 @@ export type KeepAnswer<Result> = (result: Result) => KeptAnswer | null;
 
 /** For requests without a key. */
 export const keepNothing = (): null => null;
+
+/** Returns the statement that removes the stored answers with a tenant's name and note. That of its purge has neither, and stays. */
+export function deleteAnswersAbout(tenantId: string): Statement {
+  return { sql: "DELETE FROM idempotent_requests WHERE status IN (200, 201) AND body ->> 'id' = ?", params: [tenantId] };
+}

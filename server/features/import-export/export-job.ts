@@ -4,7 +4,7 @@ import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.t
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { fromRow, type SessionRow } from "../../sessions/session-record.ts";
+import { completeSessions, readSessions } from "../../sessions/session-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { PARTS } from "./parts/all-parts.ts";
@@ -13,7 +13,7 @@ import { credentialNames, memberList } from "./parts/people.ts";
 import { requireExporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
-import { type ExportInput, endTransfer } from "./transfer-store.ts";
+import { type ExportInput, endTransfer, expireArchive } from "./transfer-store.ts";
 
 /** Number of sessions that the thread gets at once. */
 const BATCH = 50;
@@ -63,8 +63,7 @@ async function removeOldArchives({ by }: ExportInput, { storage, uploads, tenant
   const own = "id IN (SELECT id FROM transfers WHERE created_by = ? AND kind = 'export')";
   const newestFirst = await uploads.rows(tenantId, [own, by.userId], 2 * LIMITS.keptExports);
   for (const row of newestFirst.slice(LIMITS.keptExports - 1)) {
-    const sql = "UPDATE transfers SET result = json_set(result, '$.expiresAt', min(result ->> 'expiresAt', ?)) WHERE id = ?";
-    await storage.transact({ kind: "registry", tenantId }, [{ sql, params: [new Date(now()).toISOString(), row.id] }]);
+    await storage.transact({ kind: "registry", tenantId }, [expireArchive(row.id, now())]);
     await uploads.purge(tenantId, by.origin, row);
   }
 }
@@ -72,11 +71,7 @@ async function removeOldArchives({ by }: ExportInput, { storage, uploads, tenant
 /** Returns the IDs of the sessions in the archive. */
 async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportContext, "what" | "sessionIds">): Promise<string[]> {
   const { storage, directory, tenantId, call, limits, progress } = context;
-  const registry = { kind: "registry", tenantId } as const;
-  type Listed = Pick<SessionRow, "id" | "status">;
-  const listed = await (sessionId === undefined
-    ? storage.query<Listed>(registry, "SELECT id, status FROM sessions WHERE is_copying = 0 ORDER BY id", [])
-    : storage.query<Listed>(registry, "SELECT id, status FROM sessions WHERE is_copying = 0 AND id = ?", [sessionId]));
+  const listed = await completeSessions(storage, tenantId, sessionId);
   if (listed.length > limits.archiveItems) {
     throw new TransferError(`The tenant has ${listed.length} sessions. An archive can have ${limits.archiveItems}. Delete some first.`);
   }
@@ -87,8 +82,7 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     await directory.recovery.complete(tenantId, live);
     const ids = batch.map(({ id }) => id);
     await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
-    const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
-    return thread("addSessions", (await storage.query<SessionRow>(registry, sql, [JSON.stringify(ids)])).map(fromRow));
+    return thread("addSessions", await readSessions(storage, tenantId, ids));
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */
   const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {

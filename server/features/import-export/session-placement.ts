@@ -3,14 +3,10 @@ import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";
-import { insertSession, type SessionRecord, toSession } from "../../sessions/session-record.ts";
+import { type SessionRecord, toSession } from "../../sessions/session-record.ts";
+import { insertSession } from "../../sessions/session-store.ts";
 import type { ImportedItems } from "./imported-items.ts";
 import type { TransferRun, TransferServices } from "./transfer-services.ts";
-
-const COMPLETE = `
-  UPDATE sessions SET archived = ?, status = ?, last_seq = ?, copied_seq = ?, input_tokens = ?, output_tokens = ?, cost_amount = ?,
-    cost_currency = ?
-  WHERE id = ?`;
 
 /**
  * Adds sessions whose folders are complete. The order is: record the intent, store files and logs, insert the rows. A session therefore
@@ -28,12 +24,10 @@ export async function placeSessions(records: readonly SessionRecord[], run: Tran
 }
 
 function registration(record: SessionRecord, importId: string, origin: Origin): Statement[] {
-  const { id, agentType, archived, status, lastSeq, inputTokens, outputTokens, cost } = record;
-  const totals = [status, lastSeq, lastSeq, inputTokens, outputTokens, cost?.amount ?? null, cost?.currency ?? null];
+  const { id, agentType, lastSeq } = record;
   const change = { before: null, after: auditedSession(record) };
   return [
-    insertSession(record),
-    { sql: COMPLETE, params: [archived ? 1 : 0, ...totals, id] },
+    insertSession({ ...record, copiedSeq: lastSeq }),
     journalEntry(origin, { type: "session.imported", subject: `sessions/${id}`, data: { agentType, importId }, ...change }),
   ];
 }

@@ -112,6 +112,12 @@ export function endTransfer(
   ];
 }
 
+/** Returns the statement that records that the archive of an export expires at the latest at a time, in Unix milliseconds. */
+export function expireArchive(id: string, time: number): Statement {
+  const sql = "UPDATE transfers SET result = json_set(result, '$.expiresAt', min(result ->> 'expiresAt', ?)) WHERE id = ?";
+  return { sql, params: [new Date(time).toISOString(), id] };
+}
+
 /** Converts a row to the representation sent to clients. */
 export function toTransfer<View extends Export | Import>(row: TransferRow): View {
   const { by: _by, copyExisting: _copy, agentType: _agent, ...request } = JSON.parse(row.input) as ExportInput & ImportInput;

@@ -4,6 +4,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import { readSession } from "../../sessions/session-store.ts";
 import type { DeliveryService } from "./delivery.ts";
 import type { InboxFeed } from "./inbox/inbox-feed.ts";
 import { closeItems, type InboxStore } from "./inbox/inbox-store.ts";
@@ -121,10 +122,9 @@ export class JournalWatch {
   async #turnEnded(tenantId: string, sessionId: string, type: keyof typeof ENDINGS, turnId: string): Promise<Statement[]> {
     const { storage, broadcaster, settings, isWatchedElsewhere } = this.#options;
     if (broadcaster.participants(sessionId).size > 0) return [];
-    const sql = "SELECT name, turn_user AS userId FROM sessions WHERE id = ?";
-    const [session] = await storage.query<{ name: string; userId: string | null }>({ kind: "registry", tenantId }, sql, [sessionId]);
-    if (session === undefined || session.userId === null) return [];
-    const { userId, name } = session;
+    const session = await readSession(storage, tenantId, sessionId);
+    if (session === null || session.turnUser === null) return [];
+    const { turnUser: userId, name } = session;
     const isWanted = await settings.read(tenantId, userId).then(
       ({ settings: chosen }) => routesOf("turnEnded", chosen, 0).length > 0,
       // The job reads them again.

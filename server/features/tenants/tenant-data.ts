@@ -1,13 +1,18 @@
 import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { deleteEmailDomains } from "../../core/platform/email-domains.ts";
 import type { MembershipIndex } from "../../core/platform/membership-index.ts";
+import { deleteMemberships, indexedUsers } from "../../core/platform/membership-index.ts";
+import { deleteOperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { isOperator } from "../../core/platform/operator-store.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import { deleteAnswersAbout } from "../../core/storage/kept-answer.ts";
 import { trashedSession } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { allSessionIds } from "../../sessions/session-store.ts";
 
 export interface TenantDataOptions {
   readonly storage: Storage;
@@ -16,15 +21,6 @@ export interface TenantDataOptions {
   /** Whether a person is a member of a tenant whose data is kept. */
   readonly isMember: (tenantId: string, userId: string) => Promise<boolean>;
 }
-
-/** Rows of `platform.db` about a tenant. Its own row and the operators' journal stay. */
-const PLATFORM_ROWS = [
-  "DELETE FROM memberships WHERE tenant_id = ?",
-  "DELETE FROM mail_domains WHERE tenant_id = ?",
-  "DELETE FROM operator_invitations WHERE tenant_id = ?",
-  // Stored answers have the name and the note. That of the purge has neither, and is kept.
-  "DELETE FROM idempotent_requests WHERE status IN (200, 201) AND body ->> 'id' = ?",
-];
 
 /** Closes and removes what the storage holds of a stopped tenant. Each method can be repeated. */
 export class TenantData {
@@ -72,9 +68,8 @@ export class TenantData {
   /** Returns the present and former members of a tenant who belong to no other one, and are no operators. */
   async exclusiveMembers(tenantId: string, operators: readonly string[]): Promise<string[]> {
     const { platform, index, isMember } = this.#options;
-    const sql = 'SELECT user_id AS "userId" FROM memberships WHERE tenant_id = ?';
     const exclusive: string[] = [];
-    for (const { userId } of await platform.query<{ userId: string }>(sql, [tenantId])) {
+    for (const userId of await indexedUsers(platform, tenantId)) {
       if (operators.includes(userId) || (await isOperator(platform, userId))) continue;
       const memberships = await Promise.all((await index.tenantsOf(userId)).map((other) => isMember(other, userId)));
       if (!memberships.includes(true)) exclusive.push(userId);
@@ -94,7 +89,10 @@ export class TenantData {
   /** Removes the rows of `platform.db` about a tenant, and what its files hold of earlier rows. */
   async removePlatformRows(tenantId: string): Promise<void> {
     const { platform, storage } = this.#options;
-    await platform.transact(PLATFORM_ROWS.map((sql) => ({ sql, params: [tenantId] })));
+    // Its own row and the operators' journal stay.
+    await platform.transact(
+      [deleteMemberships, deleteEmailDomains, deleteOperatorInvitations, deleteAnswersAbout].map((of) => of(tenantId)),
+    );
     await storage.vacuum({ kind: "platform" });
   }
 
@@ -106,7 +104,7 @@ export class TenantData {
     const { storage } = this.#options;
     if (!storage.hasRegistry(tenantId)) return null;
     try {
-      return (await storage.query<{ id: string }>({ kind: "registry", tenantId }, "SELECT id FROM sessions", [])).map(({ id }) => id);
+      return await allSessionIds(storage, tenantId);
     } catch (error) {
       if (!(error instanceof StorageError) || error.failure !== "corrupt" || storage.layout.hasCopies) throw error;
       storage.seal(tenantId);

@@ -1,4 +1,5 @@
 import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { addFact, replaceFact } from "../../../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
@@ -53,16 +54,13 @@ export class SettingsCheck {
    */
   async claim(tenantId: string, service: string, url: string, accountId: string): Promise<void> {
     const { platform, storage } = this.#options;
-    const name = `account of ${service} at ${new URL(url).host}: ${accountId}`;
-    const add = { sql: "INSERT OR IGNORE INTO facts (name, value) VALUES (?, ?)", params: [name, tenantId] };
-    await platform.transact([add]);
-    const [fact] = await platform.query<{ value: string }>("SELECT value FROM facts WHERE name = ?", [name]);
-    const owner = fact?.value ?? tenantId;
+    const name = `account of ${service} at ${new URL(url).host}: ${accountId}` as const;
+    const owner = await addFact(platform, name, tenantId);
     if (owner === tenantId) return;
     const sql = "SELECT 1 FROM integrations WHERE name = ? AND account LIKE ?";
     const used = await storage.query({ kind: "registry", tenantId: owner }, sql, [service, `%(${accountId})`]);
     if (used.length > 0)
       throw new GatewayError("CONFLICT", "Another tenant of this gateway has connected this workspace. Disconnect it there first.");
-    await platform.transact([{ sql: "UPDATE facts SET value = ? WHERE name = ? AND value = ?", params: [tenantId, name, owner] }]);
+    await replaceFact(platform, name, owner, tenantId);
   }
 }

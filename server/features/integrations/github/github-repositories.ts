@@ -12,6 +12,7 @@ import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
+import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
 import { readHead } from "./checkout.ts";
 import { cloneUrl, gitEnvironment, gitHostOf, type Repository } from "./git-address.ts";
 import type { GithubIntegration } from "./github-integration.ts";
@@ -77,14 +78,9 @@ export class GithubRepositories implements SessionRepositories {
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
   async resume(tenantId: string): Promise<void> {
     const { proxy, storage, continueOnOwner, warn } = this.#options;
-    const sql = `
-      SELECT id, repository FROM sessions
-      WHERE repository ->> 'state' = 'cloning' OR (repository IS NOT NULL AND status IN (SELECT value FROM json_each(?)))`;
     try {
-      const live = JSON.stringify([...LIVE_SESSION_STATUS]);
-      const rows = await storage.query<{ id: string; repository: string }>({ kind: "registry", tenantId }, sql, [live]);
-      for (const { id, repository } of rows) {
-        const { state, ...name } = JSON.parse(repository) as SessionRepository;
+      for (const { id, repository } of await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS)) {
+        const { state, ...name } = repository;
         if (state !== "cloning") {
           if (proxy.serves(tenantId, id)) await proxy.open(tenantId, id, name);
         } else if (continueOnOwner === undefined) this.begin(tenantId, id);

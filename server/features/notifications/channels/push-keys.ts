@@ -1,6 +1,6 @@
 import { createECDH } from "node:crypto";
 import type { VapidKeys } from "web-push";
-import { readFact } from "../../../core/platform/gateway-facts.ts";
+import { addFact, readFact } from "../../../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 
 const PRIVATE_KEY_BYTES = 32;
@@ -28,10 +28,7 @@ export class PushKeys {
     if (stored !== null) return withFullLength(JSON.parse(stored) as VapidKeys);
     const pair = createECDH("prime256v1");
     const keys = withFullLength({ publicKey: pair.generateKeys("base64url"), privateKey: pair.getPrivateKey("base64url") });
-    const sql = "INSERT OR IGNORE INTO facts (name, value) VALUES ('pushKeys', ?)";
-    await this.#platform.transact([{ sql, params: [JSON.stringify(keys)] }]);
-    // Another gateway may have been first.
-    return this.#readOrCreate();
+    return withFullLength(JSON.parse(await addFact(this.#platform, "pushKeys", JSON.stringify(keys))) as VapidKeys);
   }
 }
 

@@ -1,0 +1,172 @@
+import type { SessionRepository, SessionStatus } from "../../generated/gateway/types.ts";
+import { type Columns, flag, fromRows, group, json, toSql } from "../core/storage/columns.ts";
+import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
+import type { SqlValue, Statement } from "../core/storage/requests.ts";
+import type { Storage } from "../core/storage/storage.ts";
+import type { SessionChange, SessionRecord } from "./session-record.ts";
+
+/* The table `sessions`. The status and the totals of a session follow from its log: `registry-projection.ts` writes them. */
+
+/** A row of the table, with the fields that a session in memory does not need. */
+export interface StoredSession extends SessionRecord {
+  /** Whether the session is a fork whose log and files are being copied. */
+  readonly isCopying: boolean;
+  /** Number of events at the start of the log that were copied or imported. */
+  readonly copiedSeq: number;
+  /** User who started the last turn; null if the agent did. */
+  readonly turnUser: string | null;
+}
+
+const CHANGEABLE: Columns<Required<SessionChange>> = {
+  name: "name",
+  projectId: "project_id",
+  metadata: json("metadata"),
+  archived: flag("archived"),
+};
+
+const RECORD: Columns<SessionRecord> = {
+  ...CHANGEABLE,
+  id: "id",
+  agentType: "agent_type",
+  cwd: "cwd",
+  repository: json("repository"),
+  createdBy: "created_by",
+  createdAt: "created_at",
+  updatedAt: "updated_at",
+  version: "version",
+  epoch: "epoch",
+  status: "status",
+  lastSeq: "last_seq",
+  queuedTurns: "queued_turns",
+  inputTokens: "input_tokens",
+  outputTokens: "output_tokens",
+  cost: group({ amount: "cost_amount", currency: "cost_currency" }),
+};
+
+const COLUMNS: Columns<StoredSession> = { ...RECORD, isCopying: flag("is_copying"), copiedSeq: "copied_seq", turnUser: "turn_user" };
+
+/** Reads the `id` and `epoch` of all sessions. */
+export const READ_EPOCHS = "SELECT id, epoch FROM sessions";
+
+type Reader = Pick<Storage, "query">;
+
+/** Returns null if the tenant has no such session. */
+export async function readSession(storage: Reader, tenantId: string, id: string): Promise<StoredSession | null> {
+  return fromRows(COLUMNS, await query(storage, tenantId, "SELECT * FROM sessions WHERE id = ?", [id]))[0] ?? null;
+}
+
+/** Returns those of some sessions that exist, by ID. */
+export async function readSessions(storage: Reader, tenantId: string, ids: readonly string[]): Promise<SessionRecord[]> {
+  const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
+  return fromRows(RECORD, await query(storage, tenantId, sql, [JSON.stringify(ids)]));
+}
+
+/** Conditions for a page of sessions. */
+export interface SessionQuery {
+  readonly includeArchived: boolean;
+  readonly projectId: string | undefined;
+  readonly cwd: string | undefined;
+  /** Words that the name contains. */
+  readonly search: string;
+  /** The last session of the previous page. */
+  readonly after: readonly [updatedAt: number, id: string] | undefined;
+  readonly limit: number;
+}
+
+/** Lists sessions, most recently updated first. */
+export async function listSessions(
+  storage: Reader,
+  tenantId: string,
+  { includeArchived, projectId, cwd, search, after, limit }: SessionQuery,
+): Promise<SessionRecord[]> {
+  const conditions = includeArchived ? ["1"] : ["archived = 0"];
+  const params: SqlValue[] = [];
+  if (projectId !== undefined) {
+    conditions.push("project_id = ?");
+    params.push(projectId);
+  }
+  if (cwd !== undefined) {
+    // Sessions without a folder are presented as sessions of the root folder.
+    conditions.push(cwd === "/" ? "(cwd IS NULL OR cwd = ?)" : "cwd = ?");
+    params.push(cwd);
+  }
+  const words = foldText(search).trim();
+  if (words !== "") {
+    conditions.push(`${CONTAINS_WORDS}(name, ?)`);
+    params.push(words);
+  }
+  if (after !== undefined) {
+    conditions.push("(updated_at, id) < (?, ?)");
+    params.push(...after);
+  }
+  const sql = `SELECT * FROM sessions WHERE ${conditions.join(" AND ")} ORDER BY updated_at DESC, id DESC LIMIT ?`;
+  return fromRows(RECORD, await query(storage, tenantId, sql, [...params, limit]));
+}
+
+export async function allSessionIds(storage: Reader, tenantId: string): Promise<string[]> {
+  return (await query<{ id: string }>(storage, tenantId, READ_EPOCHS)).map(({ id }) => id);
+}
+
+/** Lists the forks that are being copied. */
+export function incompleteForks(storage: Reader, tenantId: string): Promise<{ id: string }[]> {
+  return query(storage, tenantId, "SELECT id FROM sessions WHERE is_copying = 1");
+}
+
+/** Lists all sessions but forks that are being copied, by ID. @param id lists only this one */
+export function completeSessions(storage: Reader, tenantId: string, id?: string): Promise<Pick<SessionRecord, "id" | "status">[]> {
+  return id === undefined
+    ? query(storage, tenantId, "SELECT id, status FROM sessions WHERE is_copying = 0 ORDER BY id")
+    : query(storage, tenantId, "SELECT id, status FROM sessions WHERE is_copying = 0 AND id = ?", [id]);
+}
+
+/** Lists the sessions whose rows show an agent or a queued turn. */
+export async function liveSessions(storage: Reader, tenantId: string) {
+  const sql = "SELECT id, status, queued_turns, is_copying FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
+  const { id, status, queuedTurns, isCopying } = COLUMNS;
+  type Live = Pick<StoredSession, "id" | "status" | "queuedTurns" | "isCopying">;
+  return fromRows<Live>({ id, status, queuedTurns, isCopying }, await query(storage, tenantId, sql));
+}
+
+/** Lists the sessions whose repositories are being cloned, and those with a repository and one of some statuses. */
+export async function sessionsUsingRepository(storage: Reader, tenantId: string, statuses: Iterable<SessionStatus>) {
+  const sql = `SELECT id, repository FROM sessions
+    WHERE repository ->> 'state' = 'cloning' OR (repository IS NOT NULL AND status IN (SELECT value FROM json_each(?)))`;
+  const rows = await query(storage, tenantId, sql, [JSON.stringify([...statuses])]);
+  return fromRows<{ id: string; repository: SessionRepository }>({ id: "id", repository: json("repository") }, rows);
+}
+
+export function insertSession(session: SessionRecord & Partial<StoredSession>): Statement {
+  const { names, placeholders, values } = toSql(COLUMNS, session);
+  return { sql: `INSERT INTO sessions (${names}) VALUES (${placeholders})`, params: values };
+}
+
+/**
+ * Returns the statement that stores a user's change of a session.
+ *
+ * @param expectedVersion if given, the update fails unless the session has this version
+ */
+export function updateSession(id: string, change: SessionChange, now: number, expectedVersion?: number): Statement {
+  const { assignments, values } = toSql({ ...CHANGEABLE, updatedAt: RECORD.updatedAt }, { ...change, updatedAt: now });
+  const sql = `UPDATE sessions SET ${assignments}, version = version + 1 WHERE id = ? AND version = coalesce(?, version)`;
+  return { sql, params: [...values, id, expectedVersion ?? null], expectChanges: 1 };
+}
+
+/** Returns the statement that stores fields that the gateway maintains. The version stays. */
+export function setSessionFields(id: string, fields: Partial<Pick<StoredSession, "repository" | "isCopying" | "copiedSeq">>): Statement {
+  const { assignments, values } = toSql(COLUMNS, fields);
+  return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };
+}
+
+/** Returns the statement that replaces the name of a session. It fails if the session has another name by now. */
+export function replaceName({ id, name }: SessionRecord, newName: string): Statement {
+  return { sql: "UPDATE sessions SET name = ? WHERE id = ? AND name = ?", params: [newName, id, name], expectChanges: 1 };
+}
+
+/** Returns the statement that gives all sessions of a tenant an epoch. */
+export function setEpochs(epoch: string): Statement {
+  return { sql: "UPDATE sessions SET epoch = ?", params: [epoch] };
+}
+
+function query<Found = Record<string, SqlValue>>(storage: Reader, tenantId: string, sql: string, params: readonly SqlValue[] = []) {
+  return storage.query<Found>({ kind: "registry", tenantId }, sql, params);
+}
