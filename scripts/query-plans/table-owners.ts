@@ -16,8 +16,8 @@ interface TableUse {
 const MODULE = /^server\/(?:(?:core|features|files|transports|identity\/people|identity)\/)?[^/]+\/|^packages\/[^/]+\//;
 /** Applies the event log to the tables of all modules, in the writer thread. */
 const EVENT_LOG = "server/core/storage/";
-/** Entries never change, and exist for other modules to follow. */
-const READ_BY_ALL = "journal";
+/** The entries of a tenant, which exist for other modules to follow, and the one row that identifies the database of a session. */
+const READ_BY_ALL = new Set(["journal", "session"]);
 const TABLE = /\b(?:(INTO|DELETE FROM|UPDATE)|FROM|JOIN) "?(\w+)/g;
 /** For example `@reads members, roles: the reason`. */
 const REASON = /@(reads|writes) (\w+(?:, \w+)*): \w/g;
@@ -47,7 +47,7 @@ export function ownershipProblems(
   const problems = ofTables.flatMap((ofTable) => {
     const owner = ownerOf(ofTable);
     return ofTable.flatMap(({ statement: { path, line }, module, table, access }) => {
-      if (module === owner || (table === READ_BY_ALL && access === "reads")) return [];
+      if (module === owner || (READ_BY_ALL.has(table) && access === "reads")) return [];
       const reason = [access, "writes"].map((stated) => `${path} @${stated} ${table}`).find((key) => reasons.has(key));
       if (reason !== undefined) needless.delete(reason);
       const remedy = `Call its store, or explain in a comment "@${access} ${table}: why".`;

@@ -26,6 +26,7 @@ interface Row {
 /** Column of each dimension, and the expression for the current name of its values. */
 const GROUPS: Readonly<Record<UsageGroup, readonly [column: string, name: string]>> = {
   day: ["day", "NULL"],
+  // @reads sessions, members: adds the current names in the query that groups and pages.
   session: ["session_id", "(SELECT name FROM sessions WHERE id = key)"],
   user: ["user_id", "(SELECT email FROM members WHERE user_id = key)"],
   project: ["project_id", "NULL"],

@@ -1,8 +1,20 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { addJob, cancelJob, runJobNow } from "../../core/jobs/add-job.ts";
-import { cancelRow, type JobRow, runDead, runRow } from "../../core/jobs/job-requests.ts";
-import { buryJob, endJob, freeJobs, postponeJob, removeDoneJob, reportProgress, retryJob, takeOver } from "../../core/jobs/job-store.ts";
+import {
+  buryJob,
+  cancelRow,
+  endJob,
+  freeJobs,
+  type JobRow,
+  postponeJob,
+  removeDoneJob,
+  reportProgress,
+  retryJob,
+  runDead,
+  runRow,
+  takeOver,
+} from "../../core/jobs/job-store.ts";
 import { moveReader } from "../../core/jobs/journal-readers.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { BY_GATEWAY, eventEntry, journalEntry } from "../../core/storage/journal-entry.ts";

@@ -19,6 +19,7 @@ interface TurnRow {
 /** Yields sections from which `applySections` builds the same database of a session again. */
 export function* sessionSections(database: OpenDatabase, tenantId: string, logId: string): Generator<NumberedSection> {
   let number = 0;
+  // @reads turns: converts a whole database while no gateway runs.
   const turns = database.statement("SELECT * FROM turns ORDER BY position").all() as TurnRow[];
   const ofTurn = (row: TurnRow) => {
     const payload = Buffer.from(JSON.stringify(acceptedTurn(row)));

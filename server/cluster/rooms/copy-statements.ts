@@ -2,6 +2,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import type { SavedLog } from "./room-table.ts";
 
 /** Reads the state of a log in `rooms.db`. Add a condition. */
+// @writes logs, removed: saves and restores the whole copy of a log.
 export const LOCAL_LOG = `
   SELECT id, room_id AS roomId, epoch, file_identity AS fileIdentity, last_seq AS lastSeq, pruned_seq AS prunedSeq, orphaned_at AS orphanedAt,
     (SELECT json_group_object(name, seq) FROM removed WHERE log = number) AS removed

@@ -10,6 +10,7 @@ import type { Cluster } from "../cluster.ts";
 import { LOCAL_LOG, type LocalLog, restoreState } from "./copy-statements.ts";
 import { PAGE_EVENTS, RoomTable, readSavedEvents } from "./room-table.ts";
 
+// @reads logs, removed, events: compares the copy of a log with PostgreSQL.
 const KEPT = "SELECT json_group_array(seq) AS seqs FROM events WHERE log = (SELECT number FROM logs WHERE id = ?) AND seq <= ?";
 
 /**

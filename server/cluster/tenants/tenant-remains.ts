@@ -2,14 +2,13 @@ import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { PurgeStep } from "../../core/modules/module.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import { TOUCH_TENANTS } from "../../features/tenants/tenant-store.ts";
 import type { Cluster } from "../cluster.ts";
 
 /** Number of logs that one statement removes. */
 const LOGS_AT_ONCE = 20;
 /** Name of a file of a search index. */
 const INDEX_FILE = /^(.+)\.db(-wal|-shm)?$/;
-/** Makes the next snapshot include the platform, also if one was stored since its last change. */
-const TOUCH = { sql: "UPDATE tenants SET version = version WHERE FALSE", params: [] };
 
 /** The last step of a purge in a cluster. It removes what PostgreSQL and the gateways still have of a tenant whose registry was dropped. */
 export class TenantRemains implements PurgeStep {
@@ -33,7 +32,8 @@ export class TenantRemains implements PurgeStep {
     for (const table of ["claims", "takeovers"]) await database.query(`DELETE FROM ${table} WHERE tenant_id = $1`, [tenantId]);
     await cluster.removeIncomingOfGone();
     await this.#cleanAllGateways(null);
-    await storage.transact({ kind: "platform" }, [TOUCH]);
+    // Makes the next snapshot include the platform, also if one was stored since its last change.
+    await storage.transact({ kind: "platform" }, [TOUCH_TENANTS]);
     await cluster.compact();
   }
 

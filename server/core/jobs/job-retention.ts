@@ -1,4 +1,5 @@
 import type { Storage } from "../storage/storage.ts";
+import { removeJobsEndedBefore } from "./job-store.ts";
 
 export interface JobRetentionOptions {
   readonly storage: Pick<Storage, "transact">;
@@ -12,7 +13,6 @@ export interface JobRetentionOptions {
 export const JOB_RETENTION_MS = 30 * 24 * 60 * 60 * 1000;
 /** Number of jobs that one transaction removes, so that other changes need not wait. */
 const STEP = 1000;
-const REMOVE = `DELETE FROM jobs WHERE number IN (SELECT number FROM jobs WHERE ended_at < ? ORDER BY ended_at LIMIT ${STEP})`;
 
 /** Removes the jobs of tenants that ended long ago. Logs failures. */
 export async function removeEndedJobs({ storage, warn, now }: JobRetentionOptions, tenantIds: readonly string[]): Promise<void> {
@@ -20,7 +20,7 @@ export async function removeEndedJobs({ storage, warn, now }: JobRetentionOption
   for (const tenantId of tenantIds) {
     try {
       for (let removed = STEP; removed === STEP; ) {
-        [removed = 0] = await storage.transact({ kind: "registry", tenantId }, [{ sql: REMOVE, params: [until] }]);
+        [removed = 0] = await storage.transact({ kind: "registry", tenantId }, [removeJobsEndedBefore(until, STEP)]);
       }
     } catch (error) {
       warn(tenantId, "", "removing ended jobs failed", error);

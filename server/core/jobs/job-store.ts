@@ -1,4 +1,5 @@
-import type { Statement } from "../storage/requests.ts";
+import type { SqlValue, Statement } from "../storage/requests.ts";
+import type { Storage } from "../storage/storage.ts";
 import { MAX_ATTEMPTS } from "./backoff.ts";
 import type { Job, JobDefinition } from "./job.ts";
 
@@ -14,19 +15,38 @@ declare module "../storage/change-notifications.ts" {
   }
 }
 
-/** A job that was taken to be run. */
-export interface TakenJob {
+/** A row of the table `jobs`, with what decides whether a person may run it again. */
+export interface JobRow {
+  number: number;
   id: string;
   type: string;
+  state: "queued" | "running" | "done" | "failed" | "dead" | "cancelled";
+  priority: number;
+  planned_at: number;
+  run_at: number | null;
+  lane: string | null;
   input: string;
+  user_id: string | null;
   attempt: number;
   revivals: number;
-  lane: string | null;
-  user_id: string | null;
-  planned_at: number;
-  priority: number;
-  number: number;
+  progress: number;
+  message: string | null;
+  error: string | null;
+  created_at: number;
+  started_at: number | null;
+  ended_at: number | null;
+  revive_at: number | null;
+  /** 1 if another job of its lane is open. */
+  is_blocked: number;
+  /** 1 if another job with its key is open. */
+  is_replaced: number;
 }
+
+/** A job that was taken to be run. */
+export type TakenJob = Pick<
+  JobRow,
+  "id" | "type" | "input" | "attempt" | "revivals" | "lane" | "user_id" | "planned_at" | "priority" | "number"
+>;
 
 /** Returns a job as its handler sees it. */
 export function jobOf({
@@ -194,4 +214,90 @@ export function buryJob(id: string, owner: string, error: string, now: number, r
 /** Returns the statement that stores the progress of a job. */
 export function reportProgress(id: string, owner: string, progress: number, message: string | null): Statement {
   return { sql: REPORT, params: [progress, message, id, owner] };
+}
+
+const OTHER_IN_LANE =
+  "EXISTS (SELECT 1 FROM jobs AS other WHERE other.lane = jobs.lane AND other.ended_at IS NULL AND other.number <> jobs.number)";
+const OTHER_WITH_KEY = `EXISTS (
+  SELECT 1 FROM jobs AS other
+  WHERE other.type = jobs.type AND other.dedupe_key = jobs.dedupe_key AND other.ended_at IS NULL AND other.number <> jobs.number)`;
+
+const READ_JOB = `SELECT *, ${OTHER_IN_LANE} AS is_blocked, ${OTHER_WITH_KEY} AS is_replaced FROM jobs WHERE id = ?`;
+
+/** The job is as it was read. */
+const UNCHANGED = "WHERE id = ? AND state = ? AND attempt = ?";
+
+const CANCEL = `UPDATE jobs SET state = 'cancelled', ended_at = ?, run_at = NULL, revive_at = NULL, owner = NULL ${UNCHANGED}`;
+
+const RUN_WAITING = `UPDATE jobs SET attempt = 0, planned_at = ?, run_at = CASE WHEN run_at IS NULL THEN NULL ELSE ? END ${UNCHANGED}`;
+
+const RUN_ENDED = `
+  UPDATE jobs SET state = 'queued', attempt = 0, revivals = 0, revive_at = NULL, ended_at = NULL, progress = 0, message = NULL,
+    planned_at = ?, run_at = CASE WHEN ${OTHER_IN_LANE} THEN NULL ELSE ? END ${UNCHANGED}`;
+
+/** Condition that allows the index of jobs that were given up. */
+const GIVEN_UP = "state IN ('dead', 'cancelled')";
+
+const DEAD = `WHERE ${GIVEN_UP} AND state = 'dead' AND type = ? AND (? IS NULL OR user_id = ?)`;
+const RUN_DEAD = `UPDATE jobs SET revive_at = ?, revivals = 0, attempt = 0 ${DEAD}`;
+
+/** Returns the statement that cancels a job, if it is as it was read. */
+export function cancelRow({ id, state, attempt }: JobRow, now: number): Statement {
+  return { sql: CANCEL, params: [now, id, state, attempt], expectChanges: 1, notification: { type: "job.cancelled" } };
+}
+
+/** Returns the statement that runs a waiting job now, or an ended one again, if it is as it was read. */
+export function runRow({ id, state, attempt, ended_at: endedAt }: JobRow, now: number): Statement {
+  const sql = endedAt === null ? RUN_WAITING : RUN_ENDED;
+  return { sql, params: [now, now, id, state, attempt], expectChanges: 1, notification: { type: "job.due" } };
+}
+
+/**
+ * Returns the statement that runs all dead jobs of a type again.
+ *
+ * @param userId null for the jobs of all users
+ */
+export function runDead(type: string, userId: string | null, now: number): Statement {
+  return { sql: RUN_DEAD, params: [now, type, userId, userId], notification: { type: "job.due" } };
+}
+
+/** Returns the statement that removes some of the jobs that ended before a time. */
+export function removeJobsEndedBefore(time: number, limit: number): Statement {
+  return {
+    sql: "DELETE FROM jobs WHERE number IN (SELECT number FROM jobs WHERE ended_at < ? ORDER BY ended_at LIMIT ?)",
+    params: [time, limit],
+  };
+}
+
+type Reader = Pick<Storage, "query">;
+
+export async function readJob(storage: Reader, tenantId: string, id: string): Promise<JobRow | undefined> {
+  return (await storage.query<JobRow>({ kind: "registry", tenantId }, READ_JOB, [id]))[0];
+}
+
+/** Conditions for a page of jobs. */
+export interface JobQuery {
+  /** `number` of the last job of the previous page. */
+  readonly before: number;
+  readonly state: string | undefined;
+  readonly type: string | undefined;
+  /** Null for the jobs of all users. */
+  readonly userId: string | null;
+  readonly limit: number;
+}
+
+/** Lists jobs, newest first. The rows lack `is_blocked` and `is_replaced`. */
+export function listJobs(storage: Reader, tenantId: string, { before, state, type, userId, limit }: JobQuery): Promise<JobRow[]> {
+  const conditions: [condition: string, ...SqlValue[]][] = [["number < ?", before]];
+  if (state !== undefined) conditions.push([state === "dead" || state === "cancelled" ? `${GIVEN_UP} AND state = ?` : "state = ?", state]);
+  if (type !== undefined) conditions.push(["type = ?", type]);
+  if (userId !== null) conditions.push(["user_id = ?", userId]);
+  const sql = `SELECT * FROM jobs WHERE ${conditions.map(([condition]) => condition).join(" AND ")} ORDER BY number DESC LIMIT ?`;
+  return storage.query({ kind: "registry", tenantId }, sql, [...conditions.flatMap(([, ...params]) => params), limit]);
+}
+
+/** Counts the jobs that `runDead` changes. */
+export async function countDead(storage: Reader, tenantId: string, type: string, userId: string | null): Promise<number> {
+  const sql = `SELECT count(*) AS count FROM jobs ${DEAD}`;
+  return (await storage.query<{ count: number }>({ kind: "registry", tenantId }, sql, [type, userId, userId]))[0]?.count ?? 0;
 }

@@ -7,12 +7,11 @@ import { decodeCursor, encodeCursor } from "../request/cursor.ts";
 import { GatewayError } from "../request/gateway-error.ts";
 import { paginate } from "../request/paging.ts";
 import { journalEntry } from "../storage/journal-entry.ts";
-import type { SqlValue, Statement } from "../storage/requests.ts";
+import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { PRIORITIES } from "./add-job.ts";
-import { cancelRow, GIVEN_UP, type JobRow, READ_JOB, runDead, runRow } from "./job-requests.ts";
 import type { JobRunner } from "./job-runner.ts";
-import { givenUp } from "./job-store.ts";
+import { cancelRow, countDead, givenUp, type JobRow, listJobs, readJob, runDead, runRow } from "./job-store.ts";
 
 export interface JobsOptions {
   readonly storage: Pick<Storage, "transact" | "query">;
@@ -38,17 +37,8 @@ export class JobsOperations implements rest.JobsOperations<Call> {
 
   async list({ limit, cursor, state, type }: rest.JobsListInput, call: Call) {
     const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
-    const owner = ownerOf(call);
-    const conditions: [condition: string, ...SqlValue[]][] = [["number < ?", before]];
-    if (state !== undefined)
-      conditions.push([state === "dead" || state === "cancelled" ? `${GIVEN_UP} AND state = ?` : "state = ?", state]);
-    if (type !== undefined) conditions.push(["type = ?", type]);
-    if (owner !== null) conditions.push(["user_id = ?", owner]);
-    const rows = await this.#options.storage.query<JobRow>(
-      { kind: "registry", tenantId: call.membership.tenantId },
-      `SELECT * FROM jobs WHERE ${conditions.map(([condition]) => condition).join(" AND ")} ORDER BY number DESC LIMIT ?`,
-      [...conditions.flatMap(([, ...params]) => params), limit + 1],
-    );
+    const query = { before, state, type, userId: ownerOf(call), limit: limit + 1 };
+    const rows = await listJobs(this.#options.storage, call.membership.tenantId, query);
     const { items, nextCursor } = paginate(rows, limit, ({ number }) => encodeCursor([number]));
     return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
   }
@@ -95,8 +85,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
       after: { state: "queued" },
     });
     for (;;) {
-      const sql = `SELECT count(*) AS count FROM jobs WHERE ${GIVEN_UP} AND state = 'dead' AND type = ? AND (? IS NULL OR user_id = ?)`;
-      const [{ count } = { count: 0 }] = await storage.query<{ count: number }>(registry, sql, [type, owner, owner]);
+      const count = await countDead(storage, registry.tenantId, type, owner);
       const answer = { status: 200, body: { count } } as const;
       const retry = { ...runDead(type, owner, now()), expectChanges: count };
       if (await isApplied(storage.transact(registry, [retry, entry, ...call.keepAnswer(answer)]))) return answer;
@@ -105,8 +94,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
 
   /** Finds a job that the caller may see. */
   async #find(jobId: string, call: Call): Promise<JobRow> {
-    const registry = { kind: "registry", tenantId: call.membership.tenantId } as const;
-    const [row] = await this.#options.storage.query<JobRow>(registry, READ_JOB, [jobId.toLowerCase()]);
+    const row = await readJob(this.#options.storage, call.membership.tenantId, jobId.toLowerCase());
     const owner = ownerOf(call);
     if (row === undefined || (owner !== null && row.user_id !== owner)) throw new GatewayError("NOT_FOUND", "The job does not exist.");
     return row;

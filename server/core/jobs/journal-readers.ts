@@ -70,6 +70,11 @@ export function moveReader(reader: string, after: number, until: number): Statem
   return { sql: MOVE, params: [reader, until, after], expectChanges: 1, notification: { type: "journal.read", reader, after, until } };
 }
 
+/** Returns the statement that stores the position of a reader that follows the journal by itself. */
+export function setReaderPosition(reader: string, sequence: number): Statement {
+  return { sql: "INSERT OR REPLACE INTO journal_readers (name, sequence) VALUES (?, ?)", params: [reader, sequence] };
+}
+
 /** Calls the readers of journals whenever there are new entries. In a cluster, the journals of the tenants are divided among the gateways. */
 export class JournalReaders {
   readonly #options: JournalReadersOptions;

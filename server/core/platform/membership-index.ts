@@ -76,6 +76,7 @@ export class MembershipIndex {
     let isComplete = true;
     for (const tenantId of await tenants()) {
       try {
+        // @reads members: the index is in a lower layer than their store, and is filled only once.
         const sql = "SELECT user_id FROM members WHERE removed = 0";
         const members = await storage.query<{ user_id: string }>({ kind: "registry", tenantId }, sql, []);
         await this.#insert(

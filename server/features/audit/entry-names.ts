@@ -3,6 +3,7 @@ import { CONTAINS_WORDS } from "../../core/storage/fold-text.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 
 /** Tables with the names of originators. */
+// @reads members, api_keys: names are searched in the query that pages through the journal.
 const ACTORS: readonly AuditName[] = [
   { prefix: "user:", table: "members", id: "user_id", name: "email" },
   { prefix: "key:", table: "api_keys", id: "id", name: "name" },

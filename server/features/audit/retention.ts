@@ -19,6 +19,7 @@ const STEP = 1000;
  * Removes the oldest entries up to the first that is to stay. Examines no others, as there may be millions. The newest always stays, and so
  * does each that a reader has not read.
  */
+// @reads journal_readers: the deletion itself must stop at the slowest reader.
 const REMOVE_OLDEST = `
   DELETE FROM journal WHERE sequence < (
     SELECT min((SELECT max(sequence) FROM journal), coalesce(min(sequence) FILTER (WHERE time >= ?), max(sequence) + 1))

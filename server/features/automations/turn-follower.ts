@@ -9,6 +9,7 @@ import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 export type TurnEnd = TurnComplete | TurnStopped | TurnError;
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
+// @reads events: the turn may have ended before a restart.
 const READ_END = `SELECT json FROM events
   WHERE type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 

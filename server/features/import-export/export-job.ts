@@ -13,7 +13,7 @@ import { credentialNames, memberList } from "./parts/people.ts";
 import { requireExporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
-import { type ExportInput, endTransfer, expireArchive } from "./transfer-store.ts";
+import { type ExportInput, endTransfer, expireArchive, exportIdsOf } from "./transfer-store.ts";
 
 /** Number of sessions that the thread gets at once. */
 const BATCH = 50;
@@ -60,8 +60,8 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
 
 /** Makes room for one more archive of the caller. Archives do not count against the quota, so their number is limited. */
 async function removeOldArchives({ by }: ExportInput, { storage, uploads, tenantId, now }: TransferRun): Promise<void> {
-  const own = "id IN (SELECT id FROM transfers WHERE created_by = ? AND kind = 'export')";
-  const newestFirst = await uploads.rows(tenantId, [own, by.userId], 2 * LIMITS.keptExports);
+  const own = JSON.stringify(await exportIdsOf(storage, tenantId, by.userId));
+  const newestFirst = await uploads.rows(tenantId, ["id IN (SELECT value FROM json_each(?))", own], 2 * LIMITS.keptExports);
   for (const row of newestFirst.slice(LIMITS.keptExports - 1)) {
     await storage.transact({ kind: "registry", tenantId }, [expireArchive(row.id, now())]);
     await uploads.purge(tenantId, by.origin, row);

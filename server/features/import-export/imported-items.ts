@@ -33,6 +33,7 @@ export class ImportedItems {
 
   /** Returns the statement that forgets the items of this import, and of all that cannot run again. */
   forget(): Statement {
+    // @reads jobs: an import can run again for as long as its job is stored.
     return { sql: "DELETE FROM imported_items WHERE import_id = ? OR import_id NOT IN (SELECT id FROM jobs)", params: [this.#run.job.id] };
   }
 }

@@ -35,6 +35,7 @@ function registration(record: SessionRecord, importId: string, origin: Origin): 
 /** Removes the sessions that imports of a tenant have stored without inserting their rows. None of its imports may be placing sessions. */
 export async function removeUnregistered({ storage, sessionStore }: TransferServices, tenantId: string): Promise<void> {
   const registry = { kind: "registry", tenantId } as const;
+  // @reads sessions: a deletion must not include a session that was registered since the query.
   const unregistered = "imported_items WHERE kind = 'sessions' AND key NOT IN (SELECT id FROM sessions)";
   if (!storage.hasRegistry(tenantId)) return;
   const rows = await storage.query<{ key: string }>(registry, `SELECT key FROM ${unregistered}`, []);

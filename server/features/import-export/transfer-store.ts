@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Export, Import, NewExport, Permission, TransferProblem, TransferState } from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
-import type { JobRow } from "../../core/jobs/job-requests.ts";
+import type { JobRow } from "../../core/jobs/job-store.ts";
 import { type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -40,6 +40,7 @@ export interface TransferRow extends Pick<JobRow, "id" | "state" | "input" | "pr
   result: string | null;
 }
 
+// @reads jobs: a transfer is a job with a result, and has its state.
 const SELECT = `
   SELECT transfers.number, result, id, state, input, progress, message, error, created_at, ended_at
   FROM transfers JOIN jobs USING (id) WHERE created_by = ? AND kind = ?`;
@@ -110,6 +111,12 @@ export function endTransfer(
     { sql: "UPDATE transfers SET result = ?, problems = ? WHERE id = ?", params: [JSON.stringify(result), JSON.stringify(problems), id] },
     journalEntry(origin, entry),
   ];
+}
+
+/** Lists the IDs of a user's exports, which are also those of their archives. */
+export async function exportIdsOf(storage: Pick<Storage, "query">, tenantId: string, userId: string): Promise<string[]> {
+  const sql = "SELECT id FROM transfers WHERE created_by = ? AND kind = 'export'";
+  return (await storage.query<{ id: string }>({ kind: "registry", tenantId }, sql, [userId])).map(({ id }) => id);
 }
 
 /** Returns the statement that records that the archive of an export expires at the latest at a time, in Unix milliseconds. */

@@ -1,9 +1,10 @@
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { AutomationStep, UploadedFile } from "../../../generated/gateway/types.ts";
+import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
+import { AutomationStore } from "../automations/automation-store.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { settingsNamespace } from "../settings/namespaces.ts";
 import { SkillStore } from "../skills/skill-store.ts";
@@ -15,13 +16,6 @@ export interface SourcesOptions {
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
-}
-
-interface AutomationRow {
-  name: string;
-  definition: string;
-  created_by: string;
-  updated_at: number;
 }
 
 /** Media types whose content is never a text that people search. */
@@ -76,15 +70,13 @@ export class Sources {
   }
 
   async #automation(tenantId: string, id: string): Promise<Document[]> {
-    const sql = "SELECT name, definition, created_by, updated_at FROM automations WHERE id = ?";
-    const rows = await this.#options.storage.query<AutomationRow>({ kind: "registry", tenantId }, sql, [id]);
-    return rows.map(({ name, definition, created_by: userId, updated_at: time }) => {
-      const parsed = JSON.parse(definition) as { agentType?: string; projectId?: string; prompt?: string; steps?: AutomationStep[] };
-      const { agentType = null, projectId = null, prompt = "", steps = [] } = parsed;
-      const text = [prompt, ...steps.map((step) => ("prompt" in step ? step.prompt : "question" in step ? step.question : ""))].join("\n");
-      const subject = `automations/${id}`;
-      return { ...BLANK, type: "automation", subject, time, audience: "automation:read", agentType, projectId, userId, title: name, text };
-    });
+    const automation = await new AutomationStore(this.#options.storage).read(tenantId, id);
+    if (automation === null) return [];
+    const { name, definition, createdBy: userId, updatedAt: time } = automation;
+    const { agentType = null, projectId = null, prompt = "", steps = [] } = definition;
+    const text = [prompt, ...steps.map((step) => ("prompt" in step ? step.prompt : "question" in step ? step.question : ""))].join("\n");
+    const subject = `automations/${id}`;
+    return [{ ...BLANK, type: "automation", subject, time, audience: "automation:read", agentType, projectId, userId, title: name, text }];
   }
 
   async #skills(tenantId: string): Promise<Document[]> {

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { setReaderPosition } from "../../core/jobs/journal-readers.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { EmbeddingModel } from "./embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
@@ -28,10 +29,10 @@ const EMBEDDING_MS = 120_000;
 const LARGE = { entries: 2000, sessions: 500 };
 
 /** `indexed` is the entry up to which the index is known to be complete. It only saves starting the thread after a restart. */
+// @reads sessions, journal_readers: one query for each tenant when the gateway starts.
 const STATE = `
   SELECT (SELECT coalesce(max(sequence), 0) FROM journal) AS newest, (SELECT coalesce(max(rowid), 0) FROM sessions) AS sessions,
     (SELECT sequence FROM journal_readers WHERE name = 'search') AS indexed`;
-const NOTE_INDEXED = "INSERT OR REPLACE INTO journal_readers (name, sequence) VALUES ('search', ?)";
 
 /** Decides when the index of a tenant is updated, and supplies what the index thread cannot read by itself. */
 export class TenantIndexer {
@@ -151,7 +152,7 @@ export class TenantIndexer {
       const isNews = result.isSettled && (this.#reached?.isSettled !== true || this.#reached.sequence !== result.sequence);
       this.#reached = result;
       if (isNews && !this.#isOneOfMany)
-        await storage.transact({ kind: "registry", tenantId }, [{ sql: NOTE_INDEXED, params: [result.sequence] }]);
+        await storage.transact({ kind: "registry", tenantId }, [setReaderPosition("search", result.sequence)]);
       return;
     }
   }

@@ -97,6 +97,9 @@ export function writeTenant(tenant: StoredTenant): Statement {
   return { sql: `INSERT OR REPLACE INTO tenants (${names}) VALUES (${placeholders})`, params: values };
 }
 
+/** A statement that counts as a change of the platform, and changes no row. */
+export const TOUCH_TENANTS: Statement = { sql: "UPDATE tenants SET version = version WHERE FALSE", params: [] };
+
 /** Returns the subject of a tenant's entries in the operators' journal. */
 export function subjectOf(tenantId: string): string {
   return `tenants/${tenantId}`;

@@ -33,6 +33,7 @@ const START = `
  * The state of a file at an event is that after the last change up to the event, or the baseline of the first change after it. Of the rows
  * of a path, SQLite returns the columns of the one with the highest or lowest `seq`.
  */
+// @reads files: compares the current files with the log in one query.
 const CHANGED = `
   WITH earlier AS (
       SELECT json ->> '$.path' AS path, iif(json ->> '$.change' = 'deleted', NULL, json ->> '$.hash') AS hash, json ->> '$.size' AS size,

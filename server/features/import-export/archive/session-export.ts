@@ -29,6 +29,7 @@ export interface SessionExportOptions {
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;
 /** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
+// @reads events: the export thread has its own connection, and copies the log as it is.
 const LINES = "SELECT CAST(group_concat(json, char(10)) || char(10) AS BLOB) FROM events WHERE seq > ? AND seq <= ?";
 const TIME = "SELECT json ->> 'ts' FROM events WHERE seq = ?";
 /** Events from the last start or end of a turn on. */

@@ -7,6 +7,7 @@ import { derivedId } from "../derived-id.ts";
  * IDs among the given ones that a tenant has or had. The ID of a deleted session is not free: the write-ahead log may still contain its
  * deletion, which would be applied again after a crash.
  */
+// @reads sessions: checks all IDs of an archive in one query.
 const USED = `
   SELECT value AS id, EXISTS (SELECT 1 FROM sessions WHERE id = value) AS isPresent FROM json_each(?)
   WHERE isPresent OR EXISTS (SELECT 1 FROM journal WHERE subject = 'sessions/' || value)`;

@@ -33,6 +33,7 @@ export class ConversationStore {
 
   /** Lists the conversations whose sessions have events that the thread may not show yet. */
   behind(): Promise<Conversation[]> {
+    // @reads sessions: compares two positions without loading every conversation.
     const sql = `${SELECT} JOIN sessions ON sessions.id = session_id WHERE integration = ? AND last_seq > shown_seq`;
     return this.#query<Conversation>(sql, [this.#integration]);
   }

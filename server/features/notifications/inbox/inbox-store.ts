@@ -151,6 +151,7 @@ export interface ChangeOfPerson {
 export function insertItem(item: NewItem, isListed: boolean, now: number): { itemId: string; statements: Statement[] } {
   const { userId, kind, title, text, subject, key, runId = null } = item;
   const itemId = randomUUID();
+  // @reads sessions: the session may be deleted at the same time.
   const sql = `INSERT OR IGNORE INTO inbox_items (id, user_id, kind, title, text, subject, key, session_id, run_id, is_listed, created_at)
     SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE ? IS NULL OR EXISTS (SELECT 1 FROM sessions WHERE id = ?)`;
   const values = [itemId, userId, kind, shortened(title, TITLE_LENGTH), shortened(text, TEXT_LENGTH), subject, key];

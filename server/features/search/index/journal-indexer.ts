@@ -64,6 +64,7 @@ export class JournalIndexer {
   #begin(): void {
     const mark = this.#index.statement("INSERT OR IGNORE INTO pending VALUES (?, ?)");
     for (const source of LISTS) mark.run(source, 0);
+    // @reads sessions, files, automations: the index thread has its own connection to the registry.
     for (const [table, order] of Object.entries(TABLES)) {
       const rows = this.#registry.statement(`SELECT id, ${order} AS position FROM ${table}`).all() as { id: string; position: number }[];
       for (const { id, position } of rows) mark.run(`${table}/${id}`, position);

@@ -55,6 +55,7 @@ const NOTHING: Reading = { keptSeq: 0, messages: [], hasMore: false, lastSeq: 0 
 const READ_LENGTH = 200_000;
 const READ_MESSAGES = 500;
 
+// @reads sessions, events, said: the index thread has its own connections to the databases.
 const MESSAGES = `
   SELECT seq, type, json ->> '$.ts' AS time, json ->> '$.turnId' AS turnId, json ->> '$.userId' AS userId,
     coalesce(json ->> '$.text', json ->> '$.content', json ->> '$.finalText', json ->> '$.partialText', '') AS text
