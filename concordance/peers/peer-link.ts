@@ -2,12 +2,12 @@ import type { WebSocket } from "ws";
 import { CLOSE_CODES } from "../../generated/concordance/close-codes.ts";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
+import { Backoff } from "../../packages/async/backoff.ts";
 import type { CorkedSocket } from "../wire/corked-socket.ts";
 import { dial } from "../wire/dial.ts";
 
-/** Minimum and maximum delay between connection attempts, in ms. The first is short because a restarting peer is soon available. */
-const FIRST_DELAY_MS = 20;
-const MAX_DELAY_MS = 500;
+/** Delays between connection attempts. The first is short because a restarting peer is soon available. */
+const BACKOFF = { firstMs: 20, maxMs: 500 };
 /** Ping interval, and the silence after which the connection is closed, in ms. */
 const PING_MS = 1_000;
 const SILENCE_MS = 4_000;
@@ -35,7 +35,7 @@ export class PeerLink {
   readonly #options: PeerLinkOptions;
   #socket: WebSocket | null = null;
   #wire: CorkedSocket | null = null;
-  #delay = FIRST_DELAY_MS;
+  readonly #backoff = new Backoff(BACKOFF);
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
   /** Number of failed attempts, which selects the next address. */
@@ -63,7 +63,7 @@ export class PeerLink {
     if (this.#isClosed || this.isOpen) return;
     clearTimeout(this.#timer);
     this.#failures = 0;
-    this.#delay = FIRST_DELAY_MS;
+    this.#backoff.reset();
     const attempt = this.#socket;
     this.#socket = null;
     attempt?.terminate();
@@ -90,7 +90,7 @@ export class PeerLink {
     let watch: NodeJS.Timeout | undefined;
     let heardAt = performance.now();
     const dialled = dial(`ws://${address}${SOCKETS.raft}`, options, (wire) => {
-      this.#delay = FIRST_DELAY_MS;
+      this.#backoff.reset();
       this.#wire = wire;
       heardAt = performance.now();
       let lookedAt = heardAt;
@@ -134,14 +134,12 @@ export class PeerLink {
   #lost(isWrongNode: boolean): void {
     if (this.#isClosed) return;
     if (this.#wire === null || isWrongNode) this.#failures += 1;
-    if (isWrongNode) this.#delay = Math.max(this.#delay, WRONG_NODE_DELAY_MS);
     if (this.#wire !== null) this.#options.onLost();
     this.#wire = null;
-    this.#connectLater();
+    this.#connectLater(isWrongNode ? WRONG_NODE_DELAY_MS : 0);
   }
 
-  #connectLater(): void {
-    this.#timer = setTimeout(() => this.#connect(), this.#delay);
-    this.#delay = Math.min(this.#delay * 2, MAX_DELAY_MS);
+  #connectLater(minMs = 0): void {
+    this.#timer = setTimeout(() => this.#connect(), Math.max(this.#backoff.next(), minMs));
   }
 }

@@ -1,4 +1,5 @@
 import { type ResourceLimits, Worker } from "node:worker_threads";
+import { PendingCalls } from "../../packages/async/pending-calls.ts";
 import { type Inbound, type Outbound, type ThreadContract, ThreadError } from "./contract.ts";
 
 const ENTRY = new URL("./entry.js", import.meta.url);
@@ -15,18 +16,12 @@ export interface ThreadOptions<C extends ThreadContract> {
   readonly onFailure: (error: Error) => void;
 }
 
-interface PendingCall {
-  readonly resolve: (answer: never) => void;
-  readonly reject: (error: Error) => void;
-}
-
 /** A worker thread whose module calls `serveThread`. Handles messages and calls one at a time, in order. */
 export class Thread<C extends ThreadContract> {
   readonly #worker: Worker;
   readonly #options: ThreadOptions<C>;
-  readonly #pending = new Map<number, PendingCall>();
+  readonly #pending = new PendingCalls();
   readonly #exited: Promise<void>;
-  #lastId = 0;
   #closing = false;
   #failure: Error | undefined;
 
@@ -42,7 +37,7 @@ export class Thread<C extends ThreadContract> {
     this.#exited = new Promise((resolve) => {
       this.#worker.once("exit", (code) => {
         if (!this.#closing) this.#fail(new Error(`The ${options.name} thread ended unexpectedly with code ${code}.`));
-        this.#rejectAll(new Error(`The ${options.name} thread has ended.`));
+        this.#pending.rejectAll(() => new Error(`The ${options.name} thread has ended.`));
         resolve();
       });
     });
@@ -56,11 +51,7 @@ export class Thread<C extends ThreadContract> {
   /** Calls a handler of the thread. Rejects with its error, or with the failure of the thread. */
   call<Name extends keyof C["calls"] & string>(name: Name, request: C["calls"][Name]["request"]): Promise<C["calls"][Name]["answer"]> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
-    return new Promise((resolve, reject) => {
-      this.#lastId += 1;
-      this.#post(["call", this.#lastId, name, request]);
-      this.#pending.set(this.#lastId, { resolve, reject });
-    });
+    return this.#pending.call(null, (id) => this.#post(["call", id, name, request]));
   }
 
   /** Handles all earlier messages and ends the thread. Also resolves after a failure, which is reported separately. */
@@ -83,10 +74,10 @@ export class Thread<C extends ThreadContract> {
         if (this.#failure === undefined) this.#options.onReport?.(outbound[1]);
         break;
       case "answer":
-        this.#settle(outbound[1])?.resolve(outbound[2] as never);
+        this.#pending.take(outbound[1])?.resolve(outbound[2]);
         break;
       case "refusal":
-        this.#settle(outbound[1])?.reject(new ThreadError(outbound[2]));
+        this.#pending.take(outbound[1])?.reject(new ThreadError(outbound[2]));
         break;
       case "failure":
         this.#fail(new ThreadError(outbound[1]));
@@ -94,22 +85,10 @@ export class Thread<C extends ThreadContract> {
     }
   }
 
-  #settle(id: number): PendingCall | undefined {
-    const pending = this.#pending.get(id);
-    this.#pending.delete(id);
-    return pending;
-  }
-
   #fail(error: Error): void {
     if (this.#failure !== undefined) return;
     this.#failure = error;
-    this.#rejectAll(error);
+    this.#pending.rejectAll(() => error);
     this.#options.onFailure(error);
-  }
-
-  #rejectAll(error: Error): void {
-    const pending = [...this.#pending.values()];
-    this.#pending.clear();
-    for (const { reject } of pending) reject(error);
   }
 }

@@ -4,6 +4,7 @@ import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { signalGroup } from "../../server/agents/process/process-group.ts";
 import type { RowResult } from "./result.ts";
 
 const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -23,7 +24,7 @@ export async function runRow(path: string, timeLimit: AbortSignal): Promise<RowR
   const env = { ...process.env, TMPDIR: folder };
   const child = spawn(process.execPath, [path], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
   const cleanUp = () => {
-    killGroup(child.pid);
+    if (child.pid !== undefined) signalGroup(child.pid, "SIGKILL");
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
   // The row has its own process group, which the signals of a terminal do not reach.
@@ -44,12 +45,4 @@ export async function runRow(path: string, timeLimit: AbortSignal): Promise<RowR
   const last = (await output).trimEnd().split("\n").at(-1) ?? "";
   if (!last.startsWith("{")) throw new Error("The row reported no result; its error is above the table.");
   return JSON.parse(last) as RowResult;
-}
-
-function killGroup(pid: number | undefined): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, "SIGKILL");
-  } catch {
-    // All of its processes have exited.
-  }
 }

@@ -4,7 +4,12 @@ import { type Folder, type Layers, SERVER } from "./layers.ts";
 const PRODUCTS = "server|concordance|clients|conformance";
 
 /** Folders of `packages/`, and what each imports beside itself. */
-const PACKAGES: Readonly<Record<string, readonly string[]>> = { "event-log": [], rooms: ["event-log"], "text-files": [] };
+const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  async: [],
+  "event-log": [],
+  rooms: ["async", "event-log"],
+  "text-files": [],
+};
 
 /** Tests may import whatever they test with. */
 const TESTS = String.raw`\.(test|[a-z0-9]+-test)\.ts$|/testing/|^server/test/`;

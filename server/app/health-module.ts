@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { DependencyCheck } from "../../generated/gateway/types.ts";
+import { withTimeout } from "../../packages/async/timeout.ts";
 import type { Dependency, Module, ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { Call } from "../core/request/call.ts";
@@ -90,18 +91,12 @@ async function checked({ name, required, check }: Dependency, log: Logger): Prom
   const start = performance.now();
   let status: DependencyCheck["status"] = "ok";
   let reason: string | undefined;
-  let timer: NodeJS.Timeout | undefined;
   try {
-    const timeout = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new Error("The dependency did not answer in time.")), CHECK_TIMEOUT_MS);
-    });
-    await Promise.race([check(), timeout]);
+    await withTimeout(check(), CHECK_TIMEOUT_MS, () => new Error("The dependency did not answer in time."));
   } catch (error) {
     log.warn({ dependency: name, error }, "dependency check failed");
     status = "failed";
     if (error instanceof GatewayError) reason = error.message;
-  } finally {
-    clearTimeout(timer);
   }
   return {
     name,

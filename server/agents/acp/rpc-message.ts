@@ -1,5 +1,5 @@
 import type { AnyMessage } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../core/util/is-record.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
 
 export type RpcId = string | number | null;
 
@@ -14,13 +14,8 @@ const INVALID: RpcMessage = { kind: "invalid" };
 
 /** Classifies a line. Pure. */
 export function classify(line: string): RpcMessage {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-  } catch {
-    return INVALID;
-  }
-  if (!isRecord(value) || value["jsonrpc"] !== "2.0") return INVALID;
+  const value = parsedRecord(line);
+  if (value?.["jsonrpc"] !== "2.0") return INVALID;
   const { id, method, params } = value;
   const raw = value as AnyMessage;
   if (typeof method === "string") {

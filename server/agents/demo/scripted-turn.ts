@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
 
 /** The turn was cancelled. */
@@ -43,14 +44,7 @@ export class ScriptedTurn {
    */
   async until<T>(something: Promise<T>): Promise<T> {
     this.check();
-    const { promise, reject } = Promise.withResolvers<never>();
-    const stop = () => reject(new TurnCancelled());
-    this.cancelled.addEventListener("abort", stop, { once: true });
-    try {
-      return await Promise.race([something, promise]);
-    } finally {
-      this.cancelled.removeEventListener("abort", stop);
-    }
+    return untilAborted(something, this.cancelled, () => new TurnCancelled());
   }
 
   /**

@@ -1,4 +1,5 @@
 import { Worker } from "node:worker_threads";
+import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { FromModelThread, ModelAnswer, ModelEnd, ModelFailure, ModelPart, ModelRequest, ToModelThread } from "./model-request.ts";
 
@@ -28,7 +29,6 @@ export interface PartReader {
 
 interface PendingRequest {
   readonly reader: PartReader;
-  readonly settle: (end: ModelEnd) => void;
   /** Processed text that was not reported to the thread. */
   units: number;
 }
@@ -36,8 +36,7 @@ interface PendingRequest {
 /** Sends requests to language models from its own thread, which it starts when the first one is sent. */
 export class ModelClient {
   #worker: Worker | undefined;
-  readonly #pending = new Map<number, PendingRequest>();
-  #nextId = 1;
+  readonly #pending = new PendingCalls<PendingRequest>();
   #unavailable: ReadonlySet<string> = new Set();
 
   /** Endpoints whose last requests have failed, by base URL. They receive fewer requests at present. */
@@ -52,20 +51,11 @@ export class ModelClient {
    * @throws ModelError
    */
   async request(request: ModelRequest, reader: PartReader, signal: AbortSignal): Promise<ModelAnswer> {
-    const id = this.#nextId++;
-    const end = new Promise<ModelEnd>((settle) => this.#pending.set(id, { reader, settle, units: 0 }));
-    const cancel = () => this.#post({ type: "cancel", id });
-    try {
-      this.#post({ type: "request", id, request });
-      if (signal.aborted) cancel();
-      signal.addEventListener("abort", cancel);
-      const ended = await end;
-      if ("failure" in ended) throw new ModelError(ended.failure);
-      return ended.answer;
-    } finally {
-      signal.removeEventListener("abort", cancel);
-      this.#pending.delete(id);
-    }
+    const send = (id: number) => this.#post({ type: "request", id, request });
+    const cancellation = { signal, send: (id: number) => this.#post({ type: "cancel", id }) };
+    const end = await this.#pending.call<ModelEnd>({ reader, units: 0 }, send, cancellation);
+    if ("failure" in end) throw new ModelError(end.failure);
+    return end.answer;
   }
 
   /** Ends the thread. Running requests fail. */
@@ -86,7 +76,7 @@ export class ModelClient {
     const end = () => {
       if (this.#worker === worker) this.#worker = undefined;
       const failure = { code: "AGENT_FAILED", message: "The gateway's thread for models has exited.", isTooLong: false } as const;
-      for (const { settle } of this.#pending.values()) settle({ failure });
+      this.#pending.rejectAll(() => new ModelError(failure));
     };
     worker.on("error", end);
     worker.on("exit", end);
@@ -102,7 +92,7 @@ export class ModelClient {
       pending.units += read.reduce((units, part) => units + ("text" in part ? part.text.length : 0), 0);
       if (pending.units >= REPORT_UNITS) void this.#report(id, pending);
     }
-    for (const [id, end] of ends) this.#pending.get(id)?.settle(end);
+    for (const [id, end] of ends) this.#pending.take(id)?.resolve(end);
   }
 
   async #report(id: number, pending: PendingRequest): Promise<void> {

@@ -2,6 +2,7 @@ import { APICallError, RetryError, StreamProviderError } from "ai";
 import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
+import { parsedJson } from "../../core/util/parsed-json.ts";
 import { RedirectError, SilenceError } from "./endpoint-fetch.ts";
 import type { ModelEndpoint, ModelFailure } from "./model-request.ts";
 
@@ -50,7 +51,7 @@ function failure(code: ModelFailure["code"], message: string, isTooLong = false)
 
 /** Returns the endpoint's own error message. */
 function textOf(error: unknown): string {
-  if (APICallError.isInstance(error)) return messageIn(parsed(error.responseBody)) ?? error.message;
+  if (APICallError.isInstance(error)) return messageIn(parsedJson(error.responseBody ?? "")) ?? error.message;
   if (StreamProviderError.isInstance(error)) return error.message;
   return messageIn(error) ?? String(error);
 }
@@ -60,14 +61,6 @@ function messageIn(value: unknown): string | undefined {
   if (value instanceof Error) return value.message;
   if (!isRecord(value)) return undefined;
   return messageIn(value["error"] ?? value["message"] ?? value["detail"]);
-}
-
-function parsed(json: string | undefined): unknown {
-  try {
-    return JSON.parse(json ?? "");
-  } catch {
-    return undefined;
-  }
 }
 
 function withoutKey(text: string, key: string | null): string {

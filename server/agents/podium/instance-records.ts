@@ -2,6 +2,8 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { Backoff } from "../../../packages/async/backoff.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
@@ -26,8 +28,8 @@ export interface InstanceRecordsOptions {
   readonly retryMs?: number;
 }
 
-const FIRST_RETRY_MS = 5_000;
-const LAST_RETRY_MS = 600_000;
+/** Delays before a failed deletion is repeated. */
+const BACKOFF = { firstMs: 5_000, maxMs: 600_000 };
 
 /**
  * Remembers the instances that the gateway has started, and deletes those that no session needs: now, when Podium is available again, or
@@ -39,12 +41,12 @@ export class InstanceRecords {
   #loading: Promise<void> | undefined;
   #deleting: Promise<void> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
-  #retryMs: number;
+  readonly #backoff: Backoff;
   #isClosed = false;
 
   constructor(options: InstanceRecordsOptions) {
     this.#options = options;
-    this.#retryMs = options.retryMs ?? FIRST_RETRY_MS;
+    this.#backoff = new Backoff({ ...BACKOFF, firstMs: options.retryMs ?? BACKOFF.firstMs });
   }
 
   /** Deletes the instances that an earlier process has left. Call it again when another gateway is gone. */
@@ -120,7 +122,7 @@ export class InstanceRecords {
     for (const instanceId of before) if (!files.has(this.#fileOf(instanceId))) this.#records.delete(instanceId);
     for (const file of files) {
       if (known.has(file)) continue;
-      const record = parsed((await readFile(file, "utf8").catch(nullIfMissing)) ?? "null");
+      const record = parsedRecord((await readFile(file, "utf8").catch(nullIfMissing)) ?? "") as InstanceRecord | null;
       // A release is final, also if this file was read before it.
       if (record !== null && !this.#records.get(record.instanceId)?.isReleased) this.#records.set(record.instanceId, record);
     }
@@ -151,7 +153,7 @@ export class InstanceRecords {
         }
         await this.#forget(instanceId);
       }
-      if (isComplete) this.#retryMs = this.#options.retryMs ?? FIRST_RETRY_MS;
+      if (isComplete) this.#backoff.reset();
       else this.#retryLater();
     });
   }
@@ -159,21 +161,11 @@ export class InstanceRecords {
   #retryLater(): void {
     if (this.#isClosed) return;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#deleteReleased(), this.#retryMs).unref();
-    this.#retryMs = Math.min(this.#retryMs * 2, LAST_RETRY_MS);
+    this.#timer = setTimeout(() => this.#deleteReleased(), this.#backoff.next()).unref();
   }
 
   /** Podium chooses the IDs, so they are no safe file names. */
   #fileOf(instanceId: string): string {
     return join(this.#options.folder, `${createHash("sha256").update(instanceId).digest("hex").slice(0, 32)}.json`);
-  }
-}
-
-/** Returns null for a damaged file, so that it does not affect the other instances. */
-function parsed(text: string): InstanceRecord | null {
-  try {
-    return JSON.parse(text) as InstanceRecord;
-  } catch {
-    return null;
   }
 }

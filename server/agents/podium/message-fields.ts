@@ -1,4 +1,5 @@
 import { isRecord } from "../../core/util/is-record.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
 
 /** Fields of a message from Podium. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -14,13 +15,8 @@ export interface PodiumMessage {
  * with dots or underscores between its words. Returns null for anything else.
  */
 export function readMessage(text: string): PodiumMessage | null {
-  let message: unknown;
-  try {
-    message = JSON.parse(text);
-  } catch {
-    return null;
-  }
-  if (!isRecord(message)) return null;
+  const message = parsedRecord(text);
+  if (message === null) return null;
   const { content } = message;
   const fields = isRecord(content) ? content : typeof content === "string" ? { text: content } : message;
   const names = [fields["event_type"], message["event_type"], message["messageType"], message["type"]];

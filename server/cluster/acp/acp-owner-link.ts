@@ -1,4 +1,5 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
@@ -22,7 +23,7 @@ export interface AcpOwnerLinkOptions {
 }
 
 /** A request that waits for the owner's answer. */
-interface OpenCall extends Pick<PromiseWithResolvers<null>, "resolve" | "reject"> {
+interface OpenCall {
   readonly request: RpcRequest;
   readonly sessionId: string;
 }
@@ -40,10 +41,9 @@ export class AcpOwnerLink {
   readonly #onEnd: () => void;
   /** Sessions that are open at the owner. */
   readonly #open = new Set<string>();
-  readonly #calls = new Map<number, OpenCall>();
+  readonly #calls = new PendingCalls<OpenCall>();
   /** Frames that wait for the handshake; null after it. */
   #unsent: string[] | null = [];
-  #lastNumber = 0;
   /** The last `caller` signal. */
   #caller = "";
   /** Whether the client has received messages since the link last had no session. */
@@ -74,8 +74,8 @@ export class AcpOwnerLink {
 
   /** IDs of the sessions that the client has opened, or is opening, at the owner. */
   get sessions(): Set<string> {
-    const opening = [...this.#calls.values()].filter(({ request }) => opensSession(request));
-    return new Set([...this.#open, ...opening.map(({ sessionId }) => sessionId)]);
+    const opening = this.#calls.list().filter(([, { request }]) => opensSession(request));
+    return new Set([...this.#open, ...opening.map(([, { sessionId }]) => sessionId)]);
   }
 
   /**
@@ -85,10 +85,8 @@ export class AcpOwnerLink {
    * @throws GatewayError OUTCOME_UNKNOWN; INVALID_STATE if the client leaves first
    */
   call(request: RpcRequest): Promise<null> {
-    const number = ++this.#lastNumber;
     this.sendCaller();
-    this.#send({ type: "request", number, request });
-    return new Promise((resolve, reject) => this.#calls.set(number, { request, sessionId: sessionIn(request) ?? "", resolve, reject }));
+    return this.#calls.call({ request, sessionId: sessionIn(request) ?? "" }, (number) => this.#send({ type: "request", number, request }));
   }
 
   /** Passes a notification or response on. */
@@ -143,10 +141,9 @@ export class AcpOwnerLink {
   }
 
   #settle(signal: Extract<FromOwner, { number: number }>, json: string): void {
-    const call = this.#calls.get(signal.number);
+    const call = this.#calls.take(signal.number);
     if (call === undefined) return;
-    this.#calls.delete(signal.number);
-    const { request, sessionId } = call;
+    const { request, sessionId } = call.details;
     this.#setOpen(sessionId, signal.type === "answer" && signal.isOpen);
     if (signal.type === "declined") {
       call.reject(new Unreachable("The gateway has declined the request."));
@@ -179,7 +176,6 @@ export class AcpOwnerLink {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#onEnd();
-    for (const { request, reject } of this.#calls.values()) reject(errorFor(request));
-    this.#calls.clear();
+    this.#calls.rejectAll(({ request }) => errorFor(request));
   }
 }

@@ -1,5 +1,5 @@
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { Coalesced } from "../coalesced.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
@@ -74,9 +74,9 @@ interface Waiter {
 /** The log of changes: appends entries, and applies those of all gateways in their order. */
 export class ChangeLog {
   readonly #options: ChangeLogOptions;
-  readonly #reading = new Coalesced(() => this.#catchUp());
-  readonly #sending = new Coalesced(() => this.#send());
-  readonly #notifying = new Coalesced(() => this.#notify());
+  readonly #reading = new CoalescedTask(() => this.#catchUp());
+  readonly #sending = new CoalescedTask(() => this.#send());
+  readonly #notifying = new CoalescedTask(() => this.#notify());
   readonly #applying = new SerialQueue();
   /** Entries that wait for the next append. */
   #unsent: Waiter[] = [];

@@ -1,7 +1,7 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { type Claim, OwnedElsewhereError } from "../../core/util/gateways.ts";
-import { Coalesced } from "../coalesced.ts";
 import type { Database } from "../database/database.ts";
 import { type Claims, LOCK } from "./claims.ts";
 
@@ -27,7 +27,7 @@ export class ClaimAdopter {
   readonly #claims: Claims;
   readonly #log: Logger;
   readonly #resumers = new Map<string, (claim: Claim) => Promise<void>>();
-  readonly #runs = new Coalesced(() => this.#adoptAll());
+  readonly #runs = new CoalescedTask(() => this.#adoptAll());
   readonly #hasRoom: () => Promise<boolean>;
   #isOn = false;
   /** Result of `idleKeys` since the last call of `run`; empty once only these claims are left. */

@@ -1,12 +1,11 @@
 import { createHash } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
 import { LOCK } from "./claims.ts";
 
-/** Initial and maximum delay before a lock that another gateway holds is tried again, in ms. */
-const FIRST_WAIT_MS = 4;
-const LAST_WAIT_MS = 200;
+/** Delays before a lock that another gateway holds is tried again. */
+const BACKOFF = { firstMs: 4, maxMs: 200 };
 
 /** Runs functions with the same key one after the other on all gateways. */
 export class ClusterQueue implements Queue {
@@ -37,13 +36,14 @@ export class ClusterQueue implements Queue {
   }
 
   async #acquire(key: string): Promise<void> {
-    for (let waitMs = FIRST_WAIT_MS; ; waitMs = Math.min(waitMs * 2, LAST_WAIT_MS)) {
+    const backoff = new Backoff(BACKOFF);
+    for (;;) {
       try {
         return await this.#gateways.claim({ key, tenantId: "" });
       } catch (error) {
         if (!(error instanceof OwnedElsewhereError)) throw error;
       }
-      await sleep(waitMs * (0.5 + Math.random()));
+      await backoff.wait();
     }
   }
 }

@@ -2,9 +2,9 @@ import { CompactedError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import type { ConnectStore } from "../../features/settings/store-connection.ts";
-import { Coalesced } from "../coalesced.ts";
 import type { Database } from "../database/database.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { DatabaseEntries, type HistoryBounds } from "./database-entries.ts";
@@ -34,7 +34,7 @@ export function databaseStore(options: DatabaseStoreOptions): ConnectStore {
   return (onState) => {
     const link = new StoreLink({ run: (sql, params) => database.once(sql, params, ANSWER_MS), timeoutMs, onState });
     const feed = new ChangeFeed({ link, expire: () => entries.expire(), log });
-    const announce = new Coalesced(() => gateways.publish(CHANGED, null));
+    const announce = new CoalescedTask(() => gateways.publish(CHANGED, null));
     const entries: DatabaseEntries = new DatabaseEntries(link, bounds, () => {
       feed.wake();
       void announce.run();

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ConnectionError, OutcomeUnknownError } from "#concordance-client";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import { ConnectError } from "../../core/util/postgres-client.ts";
 import type { ConnectionState } from "../../features/settings/store-connection.ts";
-import { startTimeLimit } from "../../features/settings/time-limit.ts";
 
 export interface StoreLinkOptions {
   /** Runs a statement once. */
@@ -68,7 +68,7 @@ export class StoreLink {
   async #limited<Result>(call: (limit: Limit) => Promise<Result>): Promise<Result> {
     const { promise, resolve } = Promise.withResolvers<void>();
     const limit = { isOver: false, over: promise };
-    const cancel = startTimeLimit(this.#options.timeoutMs(), () => {
+    const cancel = startTimeout(this.#options.timeoutMs(), () => {
       limit.isOver = true;
       resolve();
     });

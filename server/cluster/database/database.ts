@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { LeftClusterError, StorageError } from "../../../packages/event-log/storage-error.ts";
 import { ConnectError, PostgresClient } from "../../core/util/postgres-client.ts";
 
@@ -25,9 +26,8 @@ export interface DatabaseOptions {
 const ANSWER_MS = 5000;
 const MAX_ANSWER_MS = 600_000;
 const CONNECT_MS = 5000;
-/** Initial and maximum delay before a statement is repeated, in ms. */
-const FIRST_RETRY_MS = 20;
-const LAST_RETRY_MS = 500;
+/** Delays before a statement is repeated. */
+const BACKOFF = { firstMs: 20, maxMs: 500 };
 /** Time after which PostgreSQL ends the transaction of a gateway that hangs, in ms. */
 const IDLE_TRANSACTION_MS = 30_000;
 
@@ -110,6 +110,7 @@ export class Database {
    */
   async persist<T>(attempt: (query: Query, isRepeated: boolean) => Promise<T>, withinMs = Number.POSITIVE_INFINITY): Promise<T> {
     const deadline = performance.now() + withinMs;
+    const backoff = new Backoff(BACKOFF);
     let answerMs = ANSWER_MS;
     for (let failures = 0; ; failures++) {
       const begun = performance.now();
@@ -124,7 +125,7 @@ export class Database {
         if (performance.now() > deadline) throw Object.assign(new StorageError("away", "PostgreSQL does not answer."), { cause: error });
       }
       if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, MAX_ANSWER_MS);
-      await sleep(Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS));
+      await backoff.wait();
     }
   }
 
@@ -169,7 +170,7 @@ export class Database {
       while (!signal.aborted) {
         // Other statements report that PostgreSQL is away.
         await connect().catch(() => undefined);
-        await sleep(LAST_RETRY_MS, undefined, { ref: false });
+        await sleep(BACKOFF.maxMs, undefined, { ref: false });
       }
     })();
   }

@@ -3,7 +3,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { Coalesced } from "../coalesced.ts";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { MemoryCopies } from "./memory-copies.ts";
 
 /** Interval of looks for room on a full disk, in ms. */
@@ -23,7 +23,7 @@ export class LocalDisk {
   readonly #path: string;
   readonly #memory: Pick<MemoryCopies, "writeBack" | "isEmpty">;
   readonly #log: Logger;
-  readonly #probing = new Coalesced(() => this.#probe());
+  readonly #probing = new CoalescedTask(() => this.#probe());
   #file: FileHandle | undefined;
   #size = 0;
   /** On the clock of `performance.now()`; null while there is room. */

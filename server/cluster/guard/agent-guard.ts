@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
-import { startResponseTimeout } from "../../core/util/response-timeout.ts";
 import type { WorkGuard } from "../../core/util/work-guard.ts";
 import { type Deadline, deadlineAt, type FromGuard, type GuardSettings, hasPassed, PAST, type ToGuard } from "./guard-protocol.ts";
 import { GuardedProcesses, MARKER } from "./guarded-processes.ts";
@@ -124,7 +124,7 @@ export class AgentGuard implements WorkGuard {
   #sendPermit(child: ChildProcess): void {
     if (this.#isEnded) return;
     send(child, { type: "permit", until: this.#until });
-    this.#stopWaiting ??= startResponseTimeout(this.#isGuarded ? this.#takeoverMs / 2 : START_MS, () => child.kill("SIGKILL"));
+    this.#stopWaiting ??= startTimeout(this.#isGuarded ? this.#takeoverMs / 2 : START_MS, () => child.kill("SIGKILL"));
   }
 
   #receive(message: FromGuard): void {

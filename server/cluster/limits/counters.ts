@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
-import { Coalesced } from "../coalesced.ts";
 import type { Database, Prepared } from "../database/database.ts";
 
 /** A window that ends later than a new one has begun before the clock was set back. */
@@ -27,7 +27,7 @@ interface Waiter extends Required<CounterIncrement> {
 export class Counters {
   readonly #database: Database;
   readonly #onFailure: (error: unknown) => void;
-  readonly #sending = new Coalesced(() => this.#send());
+  readonly #sending = new CoalescedTask(() => this.#send());
   #unsent: Waiter[] = [];
 
   constructor(database: Database, onFailure: (error: unknown) => void) {

@@ -2,8 +2,8 @@ import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { Metrics } from "../../core/observability/metrics.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { Cluster } from "../cluster.ts";
-import { Coalesced } from "../coalesced.ts";
 import { CLUSTER_FILE } from "../files-folder.ts";
 
 /** Age of the last stored heartbeat from which on PostgreSQL is asked again, in ms. */
@@ -13,11 +13,11 @@ const HEARTBEAT_MS = 2000;
 export class ClusterHealth {
   readonly #cluster: Cluster;
   /** One look at a time, because each takes a thread for as long as the file system hangs. */
-  readonly #looks: Coalesced;
+  readonly #looks: CoalescedTask;
 
   constructor(cluster: Cluster, metrics: Metrics) {
     this.#cluster = cluster;
-    this.#looks = new Coalesced(() => access(join(cluster.config.filesDir, CLUSTER_FILE)));
+    this.#looks = new CoalescedTask(() => access(join(cluster.config.filesDir, CLUSTER_FILE)));
     const gauge = (name: string, help: string, read: () => number) => metrics.addGauge(`diminuendo_cluster_${name}`, help, read);
     gauge("gateways", "Gateways that are not known to be gone, including this one.", () => cluster.membership.members.length);
     gauge("claims", "Sessions and other things that this gateway owns.", () => cluster.claims.keys.length);

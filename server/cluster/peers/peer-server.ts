@@ -1,10 +1,10 @@
-import { createHash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { Duplex } from "node:stream";
 import { type ClusterConfig, DEV_KEY } from "../../core/config/cluster.ts";
+import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { isKnownHost } from "../../transports/http/known-host.ts";
 
 /** Header with `PEER_KEY`. */
@@ -28,7 +28,7 @@ export class PeerServer {
   /** Headers that authenticate this gateway to others. */
   readonly headers: Readonly<Record<string, string>>;
   readonly #server: Server;
-  readonly #key: Buffer;
+  readonly #key: string;
   readonly #sockets = new Set<Socket>();
   #calls: PeerHandlers["request"] | null = null;
   /** Handlers by the beginning of their paths. */
@@ -36,7 +36,7 @@ export class PeerServer {
 
   private constructor(server: Server, { peerKey, peerUrl }: ClusterConfig) {
     this.#server = server;
-    this.#key = digest(peerKey);
+    this.#key = peerKey;
     this.headers = { [KEY_HEADER]: peerKey };
     this.address = peerUrl ?? urlOf(server.address() as AddressInfo);
     server.on("connection", (socket) => {
@@ -99,12 +99,8 @@ export class PeerServer {
     delete headers[KEY_HEADER];
     // The default key is public: a web page could send it after pointing the name of its site at this machine.
     if (key === DEV_KEY && !isKnownHost(headers.host ?? "", [new URL(this.address).hostname])) return false;
-    return timingSafeEqual(digest(key), this.#key);
+    return isSameSecret(key, this.#key);
   }
-}
-
-function digest(key: string): Buffer {
-  return createHash("sha256").update(key).digest();
 }
 
 function urlOf({ address, port }: AddressInfo): string {

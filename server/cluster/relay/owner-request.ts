@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { Agent, type ClientRequest, type IncomingMessage, request } from "node:http";
 import { finished, Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Peer } from "../../core/util/gateways.ts";
-import { startResponseTimeout } from "../../core/util/response-timeout.ts";
 import { OWNER_PATIENCE_MS } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
 import { encodeHead, REQUEST_PATH, type ResponseHead, readHead } from "./request-protocol.ts";
@@ -54,7 +54,7 @@ export class OwnerRequest {
   /** Aborts the request unless data arrives in time, or this is called again. @param ms null to wait without a limit */
   expectData(ms: number | null): void {
     this.#stopWaiting();
-    if (ms !== null && !this.#outgoing.destroyed) this.#stopWaiting = startResponseTimeout(ms, () => this.abort());
+    if (ms !== null && !this.#outgoing.destroyed) this.#stopWaiting = startTimeout(ms, () => this.abort());
   }
 
   /** Reads the end of a response without a stream, so that the connection can be used again. Never rejects. */

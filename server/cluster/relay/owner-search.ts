@@ -1,12 +1,12 @@
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { followOwner, isMoving } from "../../core/request/follow-owner.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
 
 /** Maximum time that a request waits for an owner that answers, in ms. */
 export const OWNER_PATIENCE_MS = 10_000;
-/** Pauses between attempts in ms. They double from the first to the longest, and end early when the owner is gone. */
-const FIRST_PAUSE_MS = 20;
-const MAX_PAUSE_MS = 1000;
+/** Delays between attempts, except that the second follows at once. They end early when the owner is gone. */
+const BACKOFF = { firstMs: 20, maxMs: 1000 };
 
 /** Returns the error for a request that no owner has taken. */
 export function ownerUnavailable(): GatewayError {
@@ -41,6 +41,7 @@ export class OwnerSearch {
    */
   follow<Result>(here: () => Promise<Result>, there: (owner: Peer, patienceMs: number) => Promise<Result>): Promise<Result> {
     let deadline: number | undefined;
+    const backoff = new Backoff(BACKOFF);
     let pauseMs = 0;
     const timeLeft = () => {
       deadline ??= performance.now() + this.#patienceMs;
@@ -54,7 +55,7 @@ export class OwnerSearch {
       mayRepeat: isMoving,
       pause: async (owner) => {
         await this.#pause(owner, Math.min(pauseMs, timeLeft()));
-        pauseMs = Math.min(Math.max(pauseMs * 2, FIRST_PAUSE_MS), MAX_PAUSE_MS);
+        pauseMs = backoff.next();
       },
     });
   }

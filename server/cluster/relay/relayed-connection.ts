@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
-import type { RateLimitResult } from "../../transports/pipeline/rate-window.ts";
+import type { RateLimitResult } from "../../transports/pipeline/message-rate.ts";
 import { ClientConnection } from "../../transports/websocket/client-connection.ts";
 import type { LinkQuery, RelayedClientState, SignalFromOwner } from "./link-protocol.ts";
 

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
 import { type JobDefinition, JobError, LaterError } from "./job.ts";
@@ -151,12 +152,7 @@ export class JobRunner {
       tenant.close();
       for (const job of tenant.running.values()) job.abort(reason);
     }
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise((resolve) => {
-      timer = setTimeout(resolve, SHUTDOWN_MS);
-    });
-    await Promise.race([this.#whenIdle(), late]);
-    clearTimeout(timer);
+    await waitAtMost(this.#whenIdle(), SHUTDOWN_MS);
     this.#isOver = true;
   }
 

@@ -1,3 +1,4 @@
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { ChangeNotification } from "../storage/change-notifications.ts";
 import type { StoredEntry } from "../storage/journal-entry.ts";
@@ -48,14 +49,14 @@ interface Reading {
   isRunning: boolean;
   /** Whether there are entries that it may not have seen. */
   hasNews: boolean;
-  failures: number;
+  readonly backoff: Backoff;
   timer: NodeJS.Timeout | undefined;
 }
 
 /** Maximum number of entries that a reader gets at a time. */
 const BATCH = 200;
-const RETRY_MS = 1000;
-const MAX_RETRY_MS = 60_000;
+/** Delays before a reader that failed is called again. */
+const BACKOFF = { firstMs: 1000, maxMs: 60_000 };
 
 const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0)";
 /** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
@@ -147,7 +148,8 @@ export class JournalReaders {
     const key = `${definition.name} ${tenantId}`;
     let reading = this.#readings.get(key);
     if (reading === undefined) {
-      reading = { isRunning: false, hasNews: false, failures: 0, timer: undefined };
+      const backoff = new Backoff({ ...BACKOFF, firstMs: this.#options.retryMs ?? BACKOFF.firstMs });
+      reading = { isRunning: false, hasNews: false, backoff, timer: undefined };
       this.#readings.set(key, reading);
     }
     reading.hasNews = true;
@@ -165,16 +167,15 @@ export class JournalReaders {
         reading.hasNews = false;
         const count = await this.#readNext(tenantId, definition);
         if (count === BATCH) reading.hasNews = true;
-        reading.failures = 0;
+        reading.backoff.reset();
       }
     } catch (error) {
       if (this.#isClosing) return;
       this.#options.warn(tenantId, "", `reading the journal for ${definition.name} failed`, error);
-      const wait = Math.min((this.#options.retryMs ?? RETRY_MS) * 2 ** reading.failures++, MAX_RETRY_MS);
       reading.timer = setTimeout(() => {
         reading.timer = undefined;
         this.#wake(tenantId, definition);
-      }, wait).unref();
+      }, reading.backoff.next()).unref();
     } finally {
       reading.isRunning = false;
     }

@@ -5,6 +5,7 @@ import https from "node:https";
 import type { TcpSocketConnectOpts } from "node:net";
 import { Readable } from "node:stream";
 import ipaddr from "ipaddr.js";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AddressRanges, canonicalAddress } from "../config/address-ranges.ts";
 
 /** Time for a request, from the look-up to the last byte of the response, in ms. */
@@ -78,7 +79,12 @@ export function restrictedFetch(
   return async (input, init) => {
     const request = new Request(input, init);
     const signal = AbortSignal.any([request.signal, AbortSignal.timeout(timeoutMs)]);
-    return untilAborted(signal, async () => toResponse(await send(open, request, signal), maxBytes));
+    signal.throwIfAborted();
+    // A look-up cannot be cancelled.
+    return untilAborted(
+      send(open, request, signal).then((message) => toResponse(message, maxBytes)),
+      signal,
+    );
   };
 }
 
@@ -91,7 +97,8 @@ export function restrictedStreamingFetch(
   return async (url, init) => {
     // The signal of a `Request` stops following the caller's once the request is garbage-collected.
     const signal = init?.signal ?? new AbortController().signal;
-    const message = await untilAborted(signal, () => send(open, new Request(url, { ...init, signal: null }), signal));
+    signal.throwIfAborted();
+    const message = await untilAborted(send(open, new Request(url, { ...init, signal: null }), signal), signal);
     const status = message.statusCode ?? 0;
     const hasBody = !WITHOUT_BODY.includes(status);
     if (!hasBody) message.resume();
@@ -102,19 +109,6 @@ export function restrictedStreamingFetch(
       throw error;
     }
   };
-}
-
-/** Runs work, but rejects as soon as a signal is aborted: a look-up cannot be cancelled. */
-async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
-  signal.throwIfAborted();
-  const { promise: aborted, reject } = Promise.withResolvers<never>();
-  const abort = () => reject(signal.reason);
-  signal.addEventListener("abort", abort);
-  try {
-    return await Promise.race([work(), aborted]);
-  } finally {
-    signal.removeEventListener("abort", abort);
-  }
 }
 
 /**

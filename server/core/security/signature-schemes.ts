@@ -1,6 +1,7 @@
-import { createHash, createHmac, timingSafeEqual } from "node:crypto";
+import { createHash, createHmac } from "node:crypto";
 import { isRecord } from "../util/is-record.ts";
 import { parsedJson } from "../util/parsed-json.ts";
+import { isSameSecret } from "./is-same-secret.ts";
 
 /** Maximum difference in seconds between the clock and the time in a signature. An older request may be a copy that somebody has kept. */
 export const SIGNATURE_SECONDS = 300;
@@ -114,7 +115,7 @@ export function checkSignature(
       fault: `The time of the signature differs from that of the gateway by more than ${SIGNATURE_SECONDS} seconds.`,
     };
   const expected = secrets.map((secret) => createHmac("sha256", key(secret)).update(prefix).update(body).digest(encoding));
-  const signature = expected.find((one) => signatures.some((given) => isEqual(given, one)));
+  const signature = expected.find((one) => signatures.some((given) => isSameSecret(given, one)));
   if (signature === undefined) return { isValid: false, fault: "The signature is not valid." };
   const json = () => {
     const value = parsedJson(body.toString("utf8"));
@@ -136,11 +137,6 @@ function versioned(prefix: string, values: readonly string[]): string[] {
 
 function isCurrent(seconds: string, now: number): boolean {
   return /^\d{1,12}$/.test(seconds) && Math.abs(now / 1000 - Number(seconds)) <= SIGNATURE_SECONDS;
-}
-
-function isEqual(given: string, expected: string): boolean {
-  const [one, other] = [Buffer.from(given), Buffer.from(expected)];
-  return one.length === other.length && timingSafeEqual(one, other);
 }
 
 function hashOf(text: string): string {

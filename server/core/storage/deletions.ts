@@ -1,4 +1,5 @@
 import { mkdirSync, readdirSync, renameSync } from "node:fs";
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool } from "./database-pool.ts";
@@ -36,9 +37,8 @@ interface Deletion {
   reportedError: string;
 }
 
-/** Initial and maximum delay before a failed deletion is retried, in ms. The delay doubles each time. */
-const FIRST_RETRY_MS = 1000;
-const LAST_RETRY_MS = 600_000;
+/** Delays before a failed deletion is retried. */
+const BACKOFF = { firstMs: 1000, maxMs: 600_000 };
 
 /**
  * Deletes sessions. A session is removed from the registry at once, and its folder moved to the trash, which is emptied in the
@@ -54,7 +54,7 @@ export class Deletions {
   #working = false;
   #stopped = false;
   #timer: NodeJS.Timeout | undefined;
-  #delay = FIRST_RETRY_MS;
+  readonly #backoff = new Backoff(BACKOFF);
 
   constructor(options: DeletionsOptions) {
     this.#options = options;
@@ -155,7 +155,7 @@ export class Deletions {
       if (this.#stopped) return;
     }
     this.#working = false;
-    if (this.#pending.size === 0) this.#delay = FIRST_RETRY_MS;
+    if (this.#pending.size === 0) this.#backoff.reset();
     else this.#retryLater();
   }
 
@@ -184,8 +184,7 @@ export class Deletions {
       this.#timer = undefined;
       for (const [sessionId, deletion] of this.#pending) this.#moveToTrash(sessionId, deletion);
       void this.#work();
-    }, this.#delay);
-    this.#delay = Math.min(this.#delay * 2, LAST_RETRY_MS);
+    }, this.#backoff.next());
   }
 
   #setRecorded(deletion: Deletion): void {

@@ -1,14 +1,10 @@
 import { Worker } from "node:worker_threads";
+import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { TransferredError } from "./fault.ts";
 import type { CallMessage, ThreadMessage, ThreadOptions } from "./requests.ts";
 
 const ENTRY = new URL("./thread-entry.js", import.meta.url);
-
-interface PendingCall {
-  resolve: (result: never) => void;
-  reject: (error: Error) => void;
-}
 
 /** Receives errors that occurred in the background. */
 export type FaultListener = (fault: { sessionId: string; tenantId: string; error: TransferredError }) => void;
@@ -21,8 +17,7 @@ export class ThreadClient<C extends Calls<C>> {
   /** Called with the error of each call that fails, and of each fault. */
   onError: (error: TransferredError) => void = () => undefined;
   readonly #worker: Worker;
-  readonly #pending = new Map<number, PendingCall>();
-  #nextId = 1;
+  readonly #pending = new PendingCalls();
   #ended: Error | undefined;
 
   /** @param onRecorded receives the tenants whose journals have new entries */
@@ -39,7 +34,8 @@ export class ThreadClient<C extends Calls<C>> {
         this.onError(message.fault.error);
         onFault(message.fault);
       } else if ("recorded" in message) onRecorded(message.recorded);
-      else this.#settle(message);
+      else if ("error" in message) this.#pending.take(message.id)?.reject(new StorageError(message.error.failure, message.error.message));
+      else this.#pending.take(message.id)?.resolve(message.result);
     });
     this.#worker.on("error", (error) => this.#end(error));
     this.#worker.on("exit", (code) => this.#end(new StorageError("failed", `A storage thread exited with code ${code}.`)));
@@ -57,11 +53,7 @@ export class ThreadClient<C extends Calls<C>> {
    */
   call<Name extends keyof C & string>(call: Name, request: C[Name]["request"]): Promise<C[Name]["result"]> {
     if (this.#ended !== undefined) return Promise.reject(this.#ended);
-    return new Promise((resolve, reject) => {
-      const id = this.#nextId++;
-      this.#pending.set(id, { resolve, reject });
-      this.#worker.postMessage({ id, call, request } satisfies CallMessage);
-    });
+    return this.#pending.call(null, (id) => this.#worker.postMessage({ id, call, request } satisfies CallMessage));
   }
 
   /** Stops the thread. */
@@ -69,17 +61,8 @@ export class ThreadClient<C extends Calls<C>> {
     await this.#worker.terminate();
   }
 
-  #settle(message: Exclude<ThreadMessage, { fault: unknown } | { recorded: unknown }>): void {
-    const pending = this.#pending.get(message.id);
-    if (pending === undefined) return;
-    this.#pending.delete(message.id);
-    if ("error" in message) pending.reject(new StorageError(message.error.failure, message.error.message));
-    else pending.resolve(message.result as never);
-  }
-
   #end(error: Error): void {
     this.#ended ??= error;
-    for (const { reject } of this.#pending.values()) reject(this.#ended);
-    this.#pending.clear();
+    this.#pending.rejectAll(() => error);
   }
 }

@@ -1,3 +1,5 @@
+import { untilAborted, withTimeout } from "../../../packages/async/timeout.ts";
+
 /**
  * Reads a source, and fails if nothing arrives for a time, because a connection can be lost without a sign. Leaving the loop does not close
  * the source, so that a request can still be answered.
@@ -9,16 +11,8 @@ export function withIdleTimeout<T>(source: AsyncIterable<T>, pauseMs: number, pa
   const pieces = source[Symbol.asyncIterator]();
   const next = async () => {
     signal?.throwIfAborted();
-    const { promise: ended, reject } = Promise.withResolvers<never>();
-    const timer = setTimeout(() => reject(paused()), pauseMs);
-    const abort = () => reject(signal?.reason);
-    signal?.addEventListener("abort", abort);
-    try {
-      return await Promise.race([pieces.next(), ended]);
-    } finally {
-      clearTimeout(timer);
-      signal?.removeEventListener("abort", abort);
-    }
+    const piece = pieces.next();
+    return withTimeout(signal === undefined ? piece : untilAborted(piece, signal), pauseMs, paused);
   };
   return { [Symbol.asyncIterator]: () => ({ next }) };
 }

@@ -1,6 +1,6 @@
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { setTimeout as delay } from "node:timers/promises";
+import { Backoff } from "../../../packages/async/backoff.ts";
 
 export interface KeptProcessOptions {
   /** Starts the process. Called again after each exit. */
@@ -9,15 +9,14 @@ export interface KeptProcessOptions {
   readonly onExit: (how: number | string) => void;
 }
 
-/** Delay before a restart, in ms. Doubles after each crash. */
-const PAUSE_MS = 50;
-const MAX_PAUSE_MS = 5000;
+/** Delays before a restart. */
+const BACKOFF = { firstMs: 50, maxMs: 5000 };
 /** Uptime after which a start counts as successful, in ms. */
 const SETTLED_MS = 10_000;
 /** Time limit for a graceful shutdown, in ms. The process is killed afterwards. */
 const END_MS = 3000;
 
-/** Child process that is restarted whenever it exits, with growing delays. */
+/** Child process that is restarted whenever it exits, with backoff. */
 export class KeptProcess {
   readonly #options: KeptProcessOptions;
   readonly #closing = new AbortController();
@@ -57,16 +56,15 @@ export class KeptProcess {
 
   async #run(): Promise<void> {
     const { signal } = this.#closing;
-    let failures = 0;
+    const backoff = new Backoff(BACKOFF);
     while (!signal.aborted) {
       const began = performance.now();
       const how = await this.#live();
       if (signal.aborted) return;
       this.#hasFailed = true;
-      if (performance.now() - began > SETTLED_MS) failures = 0;
+      if (performance.now() - began > SETTLED_MS) backoff.reset();
       this.#options.onExit(how);
-      await delay(Math.min(MAX_PAUSE_MS, PAUSE_MS * 2 ** failures), undefined, { signal, ref: false }).catch(() => undefined);
-      failures += 1;
+      await backoff.wait({ signal, ref: false }).catch(() => undefined);
     }
   }
 

@@ -1,7 +1,8 @@
-import { createHash, timingSafeEqual } from "node:crypto";
+import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../core/security/signature-schemes.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
@@ -89,7 +90,7 @@ export class WebhookReceiver {
       await directory.openTenant(tenantId);
       const automation = await automations.read(tenantId, automationId.toLowerCase());
       const secrets = automation === null ? null : await webhooks.open(tenantId, automation);
-      if (automation !== null && secrets !== null && isEqual(path, secrets.path)) return { tenantId, automation, secrets };
+      if (automation !== null && secrets !== null && isSameSecret(path, secrets.path)) return { tenantId, automation, secrets };
     }
     throw new GatewayError("NOT_FOUND", "No automation has this URL.");
   }
@@ -110,9 +111,4 @@ function inputOf({ headers, body }: SignedRequest): { body: unknown; headers: Re
   // GitHub and Slack send JSON in a field of a form.
   const parsed = parsedJson(form?.["payload"] ?? text) ?? form ?? text;
   return { body: parsed, headers: Object.fromEntries(Object.entries(headers).filter(([name]) => SHOWN_HEADER.test(name))) };
-}
-
-function isEqual(given: string, expected: string): boolean {
-  const [one, other] = [Buffer.from(given), Buffer.from(expected)];
-  return one.length === other.length && timingSafeEqual(one, other);
 }

@@ -1,12 +1,13 @@
 import { existsSync } from "node:fs";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { setReaderPosition } from "../../core/jobs/journal-readers.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { EmbeddingModel } from "./embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
 import type { Document } from "./index/document.ts";
 import type { LazyThread } from "./lazy-thread.ts";
-import { RepeatedTask } from "./repeated-task.ts";
 import type { Sources } from "./sources.ts";
 
 export interface TenantIndexerOptions {
@@ -38,8 +39,8 @@ const STATE = `
 export class TenantIndexer {
   readonly #tenantId: string;
   readonly #options: TenantIndexerOptions;
-  readonly #indexing = new RepeatedTask(() => this.#logged("updating the search index failed", () => this.#index()));
-  readonly #embedding = new RepeatedTask(() => this.#logged("embedding texts failed", () => this.#embed()));
+  readonly #indexing = new CoalescedTask(() => this.#logged("updating the search index failed", () => this.#index()));
+  readonly #embedding = new CoalescedTask(() => this.#logged("embedding texts failed", () => this.#embed()));
   readonly #stopped = new AbortController();
   /** Kinds of sources that have failed, and `model`, with the time of the next attempt. */
   readonly #failed = new Map<string, number>();
@@ -78,11 +79,9 @@ export class TenantIndexer {
     await this.#options.storage.applyWal({ tenantId: this.#tenantId });
     const { newest } = await this.#state();
     if (this.#reached?.isSettled === true && this.#reached.sequence === newest && this.#exists) return true;
-    const patience = Promise.withResolvers<void>();
     // A run that has lasted long is a rebuild, which no search should wait for.
-    const timer = setTimeout(patience.resolve, Math.max(0, PATIENCE_MS - this.#indexing.elapsedMs));
-    await Promise.race([this.#indexing.run(), patience.promise]);
-    clearTimeout(timer);
+    const patienceMs = PATIENCE_MS - this.#indexing.elapsedMs;
+    await waitAtMost(this.#indexing.run(), patienceMs);
     return this.#reached !== null && !this.#reached.isBlocked && this.#reached.sequence >= newest;
   }
 

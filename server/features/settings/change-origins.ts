@@ -1,5 +1,6 @@
 import { currentOrigin } from "../../core/request/current-origin.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
 
 /** Entry that is written. */
 interface Place {
@@ -15,8 +16,8 @@ const KEPT = 2000;
  * only the user, so changes that were made just before a restart are recorded without an address.
  */
 export class ChangeOrigins {
-  /** By namespace, key and version, the oldest first. */
-  readonly #known = new Map<string, Origin>();
+  /** By namespace, key and version. */
+  readonly #known = new BoundedMap<string, Origin>(KEPT);
   /** Writes in progress. The store may report a change before it answers. */
   readonly #running = new Map<string, Promise<unknown>>();
 
@@ -56,8 +57,6 @@ export class ChangeOrigins {
   #keep(place: Place | undefined, version: number, origin: Origin): void {
     if (place === undefined) return;
     this.#known.set(`${idOf(place.namespace, place.key)}\n${version}`, origin);
-    const [oldest] = this.#known.keys();
-    if (this.#known.size > KEPT && oldest !== undefined) this.#known.delete(oldest);
   }
 }
 

@@ -1,11 +1,11 @@
 import type { Logger } from "../../core/observability/logger.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
 
 const LEVELS = ["warn", "error", "fatal"] as const;
 
 /** Forwards a log line of the embedded Concordance to the gateway's log. */
 export function logChildLine(log: Logger, line: string): void {
-  const entry = parsed(line);
+  const entry = parsedRecord(line);
   if (entry === null) {
     // A line that is not JSON explains why the process could not start.
     log.warn({ concordance: line }, "embedded Concordance log output");
@@ -14,13 +14,4 @@ export function logChildLine(log: Logger, line: string): void {
   const { level, time: _time, msg, ...facts } = entry;
   const known = LEVELS.find((name) => name === level);
   if (known !== undefined) log[known]({ concordance: facts }, String(msg));
-}
-
-function parsed(line: string): Record<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(line);
-    return isRecord(value) ? value : null;
-  } catch {
-    return null;
-  }
 }

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { withTimeout } from "../../../packages/async/timeout.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { startTimeLimit } from "./time-limit.ts";
 
 export function unavailable(): GatewayError {
   return new GatewayError("CONFIG_UNAVAILABLE", "The configuration store is unavailable. Retry later.");
@@ -18,12 +18,6 @@ export function noEntry(): GatewayError {
 }
 
 /** @throws GatewayError CONFIG_UNAVAILABLE when it takes longer than `limit`, in ms */
-export async function inTime<Result>(work: Promise<Result>, limit: number = LIMITS.configTimeout): Promise<Result> {
-  const { promise, reject } = Promise.withResolvers<never>();
-  const cancel = startTimeLimit(limit, () => reject(unavailable()));
-  try {
-    return await Promise.race([work, promise]);
-  } finally {
-    cancel();
-  }
+export function inTime<Result>(work: Promise<Result>, limit: number = LIMITS.configTimeout): Promise<Result> {
+  return withTimeout(work, limit, unavailable);
 }

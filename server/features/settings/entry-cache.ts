@@ -1,3 +1,5 @@
+import { BoundedMap } from "../../core/util/bounded-map.ts";
+
 /** An entry as clients see it. */
 export interface KnownEntry {
   readonly value: unknown;
@@ -29,15 +31,10 @@ const OVERHEAD_BYTES = 200;
 
 /** Bounded LRU cache of entries, shared by all tenants. Each cached state belongs to an owner. */
 export class EntryCache {
-  readonly #mostEntries: number;
-  readonly #mostBytes: number;
-  /** In order of last use. */
-  readonly #kept = new Map<string, Kept>();
-  #bytes = 0;
+  readonly #kept: BoundedMap<string, Kept>;
 
-  constructor(mostEntries: number, mostBytes: number) {
-    this.#mostEntries = mostEntries;
-    this.#mostBytes = mostBytes;
+  constructor(maxEntries: number, maxBytes: number) {
+    this.#kept = new BoundedMap(maxEntries, { maxBytes, bytesOf: ({ bytes }) => bytes });
   }
 
   get size(): number {
@@ -46,16 +43,12 @@ export class EntryCache {
 
   /** Estimated size of the cache. */
   get bytes(): number {
-    return this.#bytes;
+    return this.#kept.bytes;
   }
 
   /** Returns the state of a key and marks it as used. */
   use(id: string): CachedKey | undefined {
-    const kept = this.#kept.get(id);
-    if (kept === undefined) return undefined;
-    this.#kept.delete(id);
-    this.#kept.set(id, kept);
-    return kept.known;
+    return this.#kept.use(id)?.known;
   }
 
   /** Returns the state of a key without marking it as used. */
@@ -65,27 +58,13 @@ export class EntryCache {
 
   /** Caches the state of a key, and evicts the least recently used ones if the cache is full. */
   keep(id: string, known: CachedKey, owner: object): void {
-    this.#drop(id);
     const text = known.entry === null ? "" : (JSON.stringify(known.entry.value) ?? "");
     const bytes = OVERHEAD_BYTES + (id.length + text.length) * 2;
     this.#kept.set(id, { owner, known, bytes });
-    this.#bytes += bytes;
-    while (this.#kept.size > this.#mostEntries || this.#bytes > this.#mostBytes) {
-      const [oldest] = this.#kept.keys();
-      if (oldest === undefined) return;
-      this.#drop(oldest);
-    }
   }
 
   /** Removes all states of an owner. */
   dropAll(owner: object): void {
-    for (const [id, kept] of this.#kept) if (kept.owner === owner) this.#drop(id);
-  }
-
-  #drop(id: string): void {
-    const kept = this.#kept.get(id);
-    if (kept === undefined) return;
-    this.#kept.delete(id);
-    this.#bytes -= kept.bytes;
+    for (const [id, kept] of this.#kept) if (kept.owner === owner) this.#kept.delete(id);
   }
 }

@@ -1,5 +1,5 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { Change } from "#concordance-client";
+import { Backoff } from "../../../packages/async/backoff.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { StoreClient, StoreWatch } from "./store-connection.ts";
 
@@ -16,9 +16,8 @@ export interface TenantWatchOptions {
   readonly log: Logger;
 }
 
-/** Delay before a failed watch is reopened, in ms. Doubles after each failure. */
-const PAUSE_MS = 100;
-const MAX_PAUSE_MS = 10_000;
+/** Delays before a failed watch is reopened. */
+const BACKOFF = { firstMs: 100, maxMs: 10_000 };
 
 /** Watch of a tenant's whole configuration. Reconnects until it is closed. */
 export class TenantWatch {
@@ -58,7 +57,7 @@ export class TenantWatch {
 
   async #run(): Promise<void> {
     const { client, namespace, log } = this.#options;
-    let failures = 0;
+    const backoff = new Backoff(BACKOFF);
     while (!this.#isClosed) {
       try {
         let since: number | null = null;
@@ -71,7 +70,7 @@ export class TenantWatch {
         watch.ended.catch(() => undefined);
         this.#watch = watch;
         await watch.opened;
-        failures = 0;
+        backoff.reset();
         this.#began(watch.revision ?? 0);
         await watch.ended;
       } catch (error) {
@@ -80,8 +79,7 @@ export class TenantWatch {
       }
       this.#lost();
       if (this.#isClosed) return;
-      await delay(Math.min(MAX_PAUSE_MS, PAUSE_MS * 2 ** failures), undefined, { ref: false });
-      failures += 1;
+      await backoff.wait({ ref: false });
     }
   }
 

@@ -1,4 +1,6 @@
 import type { PurgeProgress } from "../../../generated/gateway/types.ts";
+import { Backoff } from "../../../packages/async/backoff.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { PurgeStep } from "../../core/modules/module.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
@@ -26,9 +28,8 @@ export interface PurgesOptions {
 
 /** Name of the step that precedes the stored ones. */
 const STOP = "stop";
-/** Delay before a failed step runs again, in ms. It doubles with each failure. */
-const RETRY_MS = 250;
-const MAX_RETRY_MS = 60_000;
+/** Delays before a failed step runs again. */
+const BACKOFF = { firstMs: 250, maxMs: 60_000 };
 /** Time that a running step has to end when the gateway shuts down, in ms. The next start repeats one that does not. */
 const SHUTDOWN_MS = 2000;
 
@@ -62,7 +63,7 @@ export class Purges {
   begin(tenantId: string): void {
     if (this.#begun.has(tenantId) || this.#isClosing) return;
     this.#begun.add(tenantId);
-    void this.#attempt(tenantId, 0, false);
+    void this.#attempt(tenantId, new Backoff(BACKOFF), false);
   }
 
   progressOf(tenantId: string): PurgeProgress {
@@ -72,14 +73,14 @@ export class Purges {
   /** Begins no further step, and waits briefly for the one that is running. */
   async close(): Promise<void> {
     this.#isClosing = true;
-    const late = Promise.withResolvers<void>();
-    const timer = setTimeout(late.resolve, SHUTDOWN_MS);
-    await Promise.race([this.#queue.run("", async () => undefined), late.promise]);
-    clearTimeout(timer);
+    await waitAtMost(
+      this.#queue.run("", async () => undefined),
+      SHUTDOWN_MS,
+    );
   }
 
   /** @param wasStopped whether an earlier attempt has ended everything that runs in the tenant */
-  async #attempt(tenantId: string, failures: number, wasStopped: boolean): Promise<void> {
+  async #attempt(tenantId: string, backoff: Backoff, wasStopped: boolean): Promise<void> {
     const { gateways, stop } = this.#options;
     const key = `${PURGE}/${tenantId}`;
     let isStopped = wasStopped;
@@ -99,9 +100,9 @@ export class Purges {
       this.#options.warn(tenantId, "", `the step ${step} of a purge failed`, error);
       this.#report(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });
       const again = () => {
-        if (!this.#isClosing) void this.#attempt(tenantId, failures + 1, isStopped);
+        if (!this.#isClosing) void this.#attempt(tenantId, backoff, isStopped);
       };
-      setTimeout(again, Math.min(RETRY_MS * 2 ** failures, MAX_RETRY_MS)).unref();
+      setTimeout(again, backoff.next()).unref();
     }
   }
 

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError, type OpenRequest } from "../../core/security/restricted-fetch.ts";
 
@@ -69,8 +70,6 @@ export class EndpointClient {
   }
 
   async #send(url: string, headers: Readonly<Record<string, string>>, body: string, signal: AbortSignal): Promise<IncomingMessage> {
-    const { promise: aborted, reject } = Promise.withResolvers<never>();
-    signal.addEventListener("abort", () => reject(signal.reason), { once: true });
     const sending = async () => {
       const request = await this.#options.open(new URL(url), { method: "POST", headers, signal });
       request.end(body);
@@ -80,7 +79,7 @@ export class EndpointClient {
       return message;
     };
     // The look-up of an address cannot be aborted.
-    return Promise.race([sending(), aborted]);
+    return untilAborted(sending(), signal);
   }
 }
 

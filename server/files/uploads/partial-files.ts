@@ -2,6 +2,7 @@ import { constants } from "node:fs";
 import { mkdir, open, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import { ContentSummary } from "./content-summary.ts";
 
@@ -13,8 +14,8 @@ const KEPT_SUMMARIES = 1000;
  * second name. Callers use each file one after the other.
  */
 export class PartialFiles {
-  /** By path, least recently used first. */
-  readonly #summaries = new Map<string, ContentSummary>();
+  /** By path. */
+  readonly #summaries = new BoundedMap<string, ContentSummary>(KEPT_SUMMARIES);
   readonly #isShared: boolean;
 
   /** @param isShared whether other machines write to the files, too */
@@ -45,7 +46,7 @@ export class PartialFiles {
       const summary = this.#take(path, before) ?? new ContentSummary();
       // Without the earlier bytes, the summary only counts.
       const start = before - summary.size;
-      if (start === 0) this.#keep(path, summary);
+      if (start === 0) this.#summaries.set(path, summary);
       for await (const piece of bytes) {
         if (start + summary.size + piece.length > size) {
           this.#summaries.delete(path);
@@ -62,7 +63,7 @@ export class PartialFiles {
   /** Returns the summary of a complete file. */
   async summaryOf(path: string, size: number): Promise<ContentSummary> {
     const summary = this.#take(path, size) ?? (await ContentSummary.ofFile(path));
-    this.#keep(path, summary);
+    this.#summaries.set(path, summary);
     return summary;
   }
 
@@ -76,12 +77,6 @@ export class PartialFiles {
     const summary = this.#summaries.get(path);
     this.#summaries.delete(path);
     return summary?.size === length ? summary : undefined;
-  }
-
-  #keep(path: string, summary: ContentSummary): void {
-    this.#summaries.set(path, summary);
-    const [oldest = ""] = this.#summaries.keys();
-    if (this.#summaries.size > KEPT_SUMMARIES) this.#summaries.delete(oldest);
   }
 }
 

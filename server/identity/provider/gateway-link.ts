@@ -1,3 +1,5 @@
+import { PendingCalls } from "../../../packages/async/pending-calls.ts";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { FromIdentity, IdentityQuestions, ToIdentity } from "./protocol.ts";
 
 /** Time that the gateway has for an answer while somebody waits for it, in ms. */
@@ -16,17 +18,16 @@ export class GatewayLink {
   onSsoProvidersChanged: () => void = () => undefined;
   /** Called when a tenant is purged. */
   onErase: (tenantId: string, userIds: readonly string[]) => void = () => undefined;
-  readonly #waiting = new Map<number, { resolve: (answer: unknown) => void; reject: (error: Error) => void }>();
-  #lastId = 0;
+  readonly #waiting = new PendingCalls();
   #answerMs = ANSWER_MS;
 
   constructor() {
     process.on("message", (message: ToIdentity) => {
-      if (message.type === "answer") this.#waiting.get(message.id)?.resolve(message.answer);
+      if (message.type === "answer") this.#waiting.take(message.id)?.resolve(message.answer);
       else if (message.type === "start" && message.databaseUrl !== null) this.#answerMs = CLUSTER_ANSWER_MS;
       else if (message.type === "companies-changed") this.onSsoProvidersChanged();
       else if (message.type === "erase") this.onErase(message.tenantId, message.userIds);
-      else if (message.type === "no-answer") this.#waiting.get(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
+      else if (message.type === "no-answer") this.#waiting.take(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
     });
   }
 
@@ -41,16 +42,15 @@ export class GatewayLink {
     question: IdentityQuestions[Kind]["question"],
     answerMs = this.#answerMs,
   ): Promise<IdentityQuestions[Kind]["answer"]> {
-    const id = ++this.#lastId;
-    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
-    const timer = setTimeout(() => reject(new NoAnswerError(`The gateway did not answer within ${answerMs / 1000} s.`)), answerMs);
-    this.#waiting.set(id, { resolve, reject });
+    let cancel: (() => void) | undefined;
     try {
-      this.tell({ type, id, ...question } as FromIdentity);
-      return (await promise) as IdentityQuestions[Kind]["answer"];
+      return await this.#waiting.call(null, (id) => {
+        const giveUp = () => this.#waiting.take(id)?.reject(new NoAnswerError(`The gateway did not answer within ${answerMs / 1000} s.`));
+        cancel = startTimeout(answerMs, giveUp);
+        this.tell({ type, id, ...question } as FromIdentity);
+      });
     } finally {
-      clearTimeout(timer);
-      this.#waiting.delete(id);
+      cancel?.();
     }
   }
 }

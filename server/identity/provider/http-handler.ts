@@ -1,6 +1,6 @@
-import { timingSafeEqual } from "node:crypto";
 import type { IncomingMessage, RequestListener } from "node:http";
 import { buffer } from "node:stream/consumers";
+import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { AUTH_PATH, KEYS_PATH, PROXY_KEY_HEADER } from "./protocol.ts";
 
 export interface HttpHandlerOptions {
@@ -14,11 +14,7 @@ export interface HttpHandlerOptions {
 
 /** Returns the listener of the process. It answers nobody but the gateway, except for the public keys. */
 export function httpHandler({ publicUrl, proxyKey, handle, onHandled, onError }: HttpHandlerOptions): RequestListener {
-  const key = Buffer.from(proxyKey);
-  const isGateway = ({ headers }: IncomingMessage) => {
-    const given = Buffer.from(String(headers[PROXY_KEY_HEADER] ?? ""));
-    return given.length === key.length && timingSafeEqual(given, key);
-  };
+  const isGateway = ({ headers }: IncomingMessage) => isSameSecret(String(headers[PROXY_KEY_HEADER] ?? ""), proxyKey);
   const respond: (...arguments_: Parameters<RequestListener>) => Promise<void> = async (request, response) => {
     if (!isGateway(request) && !(request.method === "GET" && request.url === `${AUTH_PATH}${KEYS_PATH}`)) {
       response.writeHead(403).end();

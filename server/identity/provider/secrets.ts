@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { parsedJson } from "../../core/util/parsed-json.ts";
 
 /** A secret of the identity process. The first one encrypts, all of them decrypt. */
 export interface Secret {
@@ -40,12 +41,8 @@ function create(path: string): Secret[] {
 }
 
 function parsed(text: string): Secret[] | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return Array.isArray(value) && value.length > 0 && value.every(isSecret) ? value : null;
-  } catch {
-    return null;
-  }
+  const value = parsedJson(text);
+  return Array.isArray(value) && value.length > 0 && value.every(isSecret) ? value : null;
 }
 
 function isSecret(value: unknown): value is Secret {

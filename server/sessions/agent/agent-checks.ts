@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { bulkhead } from "cockatiel";
 import type { AgentCheck } from "../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { type AgentContext, AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
@@ -61,7 +62,7 @@ export class AgentChecks {
       secrets = new SecretValues(provided.secrets);
       const { runtime } = catalogue.driven(agentType);
       const context = contextOf({ sessionId: session.id, provisions: provided, workspace, signal });
-      await withTimeout(checkRuntime(runtime, context), signal, timeoutMs);
+      await untilAborted(checkRuntime(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...duration() };
     } catch (error) {
       return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...duration() };
@@ -92,21 +93,12 @@ function contextOf(given: GivenContext): AgentContext {
   };
 }
 
-async function withTimeout(checking: Promise<void>, signal: AbortSignal, ms: number): Promise<void> {
-  const late = new AgentError(
+function notReady(ms: number): AgentError {
+  return new AgentError(
     {
       code: "UPSTREAM_TIMEOUT",
       message: `The agent was not ready within ${ms / 1000} s. If its program is downloaded when it is first used, test it again.`,
     },
     { isSafe: true },
   );
-  const { promise, reject } = Promise.withResolvers<never>();
-  const stop = () => reject(late);
-  signal.addEventListener("abort", stop, { once: true });
-  try {
-    await Promise.race([checking, promise]);
-  } finally {
-    signal.removeEventListener("abort", stop);
-    checking.catch(() => undefined);
-  }
 }

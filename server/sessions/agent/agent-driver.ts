@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
+import { startTimeout, withTimeout } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
@@ -9,7 +10,6 @@ import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runti
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
-import { startResponseTimeout } from "../../core/util/response-timeout.ts";
 import type { FileChange, FileVersions } from "../../files/workspace/file-versions.ts";
 import type { Input } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
@@ -237,7 +237,7 @@ export class AgentDriver {
     const startMs = this.#options.agent.startMs ?? LIMITS.agentStartTimeout;
     const abort = () => starting.abort();
     // The time for a repository does not count against the agent.
-    let stopWaiting = startResponseTimeout(LIMITS.cloneTimeout + startMs, abort);
+    let stopWaiting = startTimeout(LIMITS.cloneTimeout + startMs, abort);
     const aborted = new Promise<never>((_, reject) => {
       const late = new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not start in time." });
       starting.signal.addEventListener("abort", () => setTimeout(reject, START_GRACE_MS, late).unref());
@@ -249,7 +249,7 @@ export class AgentDriver {
       if (starting.signal.aborted) return await aborted;
       this.#secrets = new SecretValues(environment.provisions.secrets);
       stopWaiting();
-      stopWaiting = startResponseTimeout(startMs, abort);
+      stopWaiting = startTimeout(startMs, abort);
       const started = this.#options.agent.runtime.start(redactedContext(this.#createContext(environment), this.#secrets));
       // Kill an agent that becomes ready after its start was aborted.
       started.then(
@@ -290,20 +290,16 @@ export class AgentDriver {
     const instance = this.#instance;
     const profile = this.#profile;
     if (instance === undefined || profile === undefined) throw new GatewayError("AGENT_UNAVAILABLE", "The agent is being shut down.");
-    const timeout = Promise.withResolvers<never>();
-    const late = new AgentError({ code: "UPSTREAM_TIMEOUT", message: "The agent did not change the setting in time." });
-    const stopWaiting = startResponseTimeout(SETTING_TIMEOUT_MS, () => timeout.reject(late));
+    const late = () => new AgentError({ code: "UPSTREAM_TIMEOUT", message: "The agent did not change the setting in time." });
     const gone = instance.exited.then(() => {
       throw new AgentError({ code: "AGENT_FAILED", message: "The agent exited before it had changed the setting." });
     });
     gone.catch(() => undefined);
     try {
-      await profile.attribute(change, async () => void (await Promise.race([run(instance), timeout.promise, gone])));
+      await profile.attribute(change, () => withTimeout(Promise.race([run(instance), gone]), SETTING_TIMEOUT_MS, late));
     } catch (error) {
       const { code, message } = this.#failureOf(error, "AGENT_FAILED");
       throw new GatewayError(code, message);
-    } finally {
-      stopWaiting();
     }
   }
 

@@ -44,7 +44,7 @@ test("an agent without activity for the whole time is reported as silent", async
 test("output that arrived while the gateway was suspended counts as activity", async () => {
   const [speaking, silent] = [watch(), watch()];
   now += 80_000;
-  await pass(SILENCE + STEP);
+  await pass(2 * STEP);
   speaking.silence.reset();
   await pass(SILENCE - STEP);
   expect(silent.onSilent).toHaveBeenCalledOnce();

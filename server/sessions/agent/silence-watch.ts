@@ -1,4 +1,4 @@
-import { startResponseTimeout } from "../../core/util/response-timeout.ts";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 
 export interface SilenceWatchOptions {
   /** Maximum time without activity, in ms. */
@@ -30,7 +30,7 @@ export class SilenceWatch {
   }
 
   #wait(ms: number): void {
-    this.#stopWaiting = startResponseTimeout(ms, () => {
+    this.#stopWaiting = startTimeout(ms, () => {
       const { silenceMs, isWaiting, onSilent } = this.#options;
       const silent = performance.now() - this.#heardAt;
       const isSilent = !isWaiting() && silent >= silenceMs;

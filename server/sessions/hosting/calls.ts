@@ -1,4 +1,5 @@
 import type { ErrorCode, HostError, HostOutcome } from "../../../generated/gateway/types.ts";
+import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Call } from "./host-protocol.ts";
@@ -8,16 +9,13 @@ export function sentArguments(args: readonly unknown[]): unknown[] {
   return args.slice(0, args.findLastIndex((argument) => argument !== undefined) + 1);
 }
 
-/** ID of the last call. Unique in the process, so that no result belongs to the call of another agent of the same session. */
-let lastId = 0;
-
 /** Open calls to the process at the other end. */
 export class OpenCalls {
-  readonly #open = new Map<number, { readonly call: Call; readonly settle: (outcome: HostOutcome) => void }>();
+  readonly #open = new PendingCalls<Omit<Call, "id">>();
 
   /** The calls without a result, oldest first. */
   get unanswered(): Call[] {
-    return [...this.#open.values()].map(({ call }) => call);
+    return this.#open.list().map(([id, call]) => ({ id, ...call }));
   }
 
   /**
@@ -33,27 +31,20 @@ export class OpenCalls {
     signal?: AbortSignal,
     abort?: (id: number) => void,
   ): Promise<unknown> {
-    const call: Call = { id: ++lastId, method, args: sentArguments(args) };
-    const outcome = await new Promise<HostOutcome>((settle) => {
-      this.#open.set(call.id, { call, settle });
-      send(call);
-      const cancel = () => abort?.(call.id);
-      if (signal?.aborted) cancel();
-      else signal?.addEventListener("abort", cancel, { once: true });
-    });
+    const call = { method, args: sentArguments(args) };
+    const outcome = await this.#open.call<HostOutcome>(call, (id) => send({ id, ...call }), signal && abort && { signal, send: abort });
     if (outcome.error !== undefined) throw restoreError(outcome.error);
     return outcome.value;
   }
 
   /** Handles a result. Ignores that of a call which an earlier process has made. */
   settle(id: number, outcome: HostOutcome): void {
-    this.#open.get(id)?.settle(outcome);
-    this.#open.delete(id);
+    this.#open.take(id)?.resolve(outcome);
   }
 
   /** Ends all calls, as the other process is gone. */
   fail(error: HostError): void {
-    for (const id of [...this.#open.keys()]) this.settle(id, { error });
+    this.#open.rejectAll(() => restoreError(error));
   }
 }
 

@@ -1,5 +1,6 @@
 import { connect } from "node:net";
 import type { HostedAgent } from "../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { END_AGENT, type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { JsonChannel } from "./json-channel.ts";
 
@@ -63,9 +64,7 @@ export class HostLink {
       for (const [sessionId, received] of Map.groupBy(about, (message) => message.sessionId)) listeners.get(sessionId)?.receive(received);
     });
     void channel.closed.then(() => hello.resolve(null));
-    const timer = setTimeout(() => hello.resolve(null), patienceMs);
-    const agents = await hello.promise;
-    clearTimeout(timer);
+    const agents = (await waitAtMost(hello.promise, patienceMs)) ?? null;
     if (agents !== null) {
       const taken = new JsonChannel<ToHost, never>(connect(takenSocket(path)), () => undefined);
       return new HostLink(channel, taken, agents, listeners, unavailable);

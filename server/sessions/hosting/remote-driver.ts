@@ -1,5 +1,5 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import { AgentError, type Conversation } from "../../agents/runtime/agent-runtime.ts";
@@ -117,9 +117,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   /** Waits for the output of the agent. An agent host that is suspended does not delay the end of a session for long. */
   async flush(): Promise<void> {
-    const patience = new AbortController();
-    await Promise.race([this.#call("flush", []), delay(FLUSH_MS, undefined, { signal: patience.signal }).catch(() => undefined)]);
-    patience.abort();
+    await waitAtMost(this.#call("flush", []), FLUSH_MS);
   }
 
   /** Tells the agent host which requests the client of a turn serves. */

@@ -10,7 +10,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import type { ConfigSubscriber } from "../../features/settings/config-caller.ts";
 import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-access.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
-import { RateWindow } from "../pipeline/rate-window.ts";
+import { MessageRate } from "../pipeline/message-rate.ts";
 import type { AcpChannel, MessageRoute } from "./acp-channel.ts";
 import type { AcpRouting } from "./acp-routing.ts";
 import type { AcpSession } from "./acp-session.ts";
@@ -44,7 +44,7 @@ export class AcpConnection implements Subscriber, AccessHolder {
   /** Open calls by ID. Aborted when the client cancels them. */
   readonly #calls = new Map<unknown, AbortController>();
   readonly #whenAnswered: (() => void)[] = [];
-  readonly #sessionCalls = new RateWindow(LIMITS.acpSessionCallsPerWindow);
+  readonly #sessionCalls = new MessageRate(LIMITS.acpSessionCallsPerWindow);
   /** Number of open calls, except for turns. Turns may take hours and must not pause the connection. */
   #waiting = 0;
   #isPaused = false;

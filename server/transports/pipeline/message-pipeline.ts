@@ -15,7 +15,7 @@ import { unlessDeleted } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { type DecodedMessage, decode, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
-import type { RateLimitResult } from "./rate-window.ts";
+import type { RateLimitResult } from "./message-rate.ts";
 
 /** Result of a message, for metrics. */
 export interface MessageOutcome {

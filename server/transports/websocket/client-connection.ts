@@ -3,16 +3,16 @@ import type { WebSocket } from "ws";
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeError, serializeSessionSynced } from "../../../generated/gateway/serializers.ts";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { type EventSource, Replay } from "../../../packages/event-log/replay.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import { startResponseTimeout } from "../../core/util/response-timeout.ts";
 import type { RoomConnection, RoomSeat } from "../../features/rooms/rooms-service.ts";
 import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-access.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionLog } from "../../sessions/log/session-log.ts";
-import { type RateLimitResult, RateWindow } from "../pipeline/rate-window.ts";
+import { MessageRate, type RateLimitResult } from "../pipeline/message-rate.ts";
 import type { WatchedConnection } from "./heartbeat.ts";
 
 /** Deferred replies and replays continue once the send buffer holds no more than this, in bytes. */
@@ -48,8 +48,8 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   rooms: RoomSeat | null = null;
   /** Null until one of its messages is passed on to another gateway. */
   relays: Relays | null = null;
-  #rate: RateWindow | null = null;
-  #triggerRate: RateWindow | null = null;
+  #rate: MessageRate | null = null;
+  #triggerRate: MessageRate | null = null;
   #joined: Map<string, Replay> | null = null;
   #outbox: Buffer[] = [];
   /** Whether the gateway has closed it. */
@@ -108,10 +108,10 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   /** Counts a message towards its rate limit. @param arrivedAt time on the clock of `performance.now()` */
   admit(type: string, arrivedAt: number): RateLimitResult {
     if (type === "trigger" && this.membership?.may("room:write")) {
-      this.#triggerRate ??= new RateWindow(LIMITS.triggersPerWindow);
+      this.#triggerRate ??= new MessageRate(LIMITS.triggersPerWindow);
       return this.#triggerRate.admit(arrivedAt);
     }
-    this.#rate ??= new RateWindow();
+    this.#rate ??= new MessageRate();
     return this.#rate.admit(arrivedAt);
   }
 
@@ -221,7 +221,7 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
 
   /** Writes a reply once the client has read most of what was sent before. */
   protected async replyLater(frame: Buffer): Promise<void> {
-    const stop = startResponseTimeout(REPLY_PATIENCE_MS, () => this.#closeSlow());
+    const stop = startTimeout(REPLY_PATIENCE_MS, () => this.#closeSlow());
     await this.drained();
     stop();
     this.writeReply(frame);

@@ -1,8 +1,8 @@
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeHeartbeat } from "../../../generated/gateway/serializers.ts";
+import { SUSPENSION_MS } from "../../../packages/async/timeout.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
-import { SUSPENSION_MS } from "../../core/util/response-timeout.ts";
 
 /** Number of groups that connections are divided into, so that their heartbeats are spread over the interval. */
 const GROUPS = 60;

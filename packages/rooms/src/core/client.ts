@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
+import { RateWindow } from "../../../async/rate-window.ts";
 import type { ReplayPlan } from "../../../event-log/replay.ts";
+import { admit } from "./admit.ts";
 import type { Subscriptions } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
 import type { Joined, JoinRequest, RoomUser, SuspendedClient, TriggerRequest } from "./client-types.ts";
@@ -10,7 +12,6 @@ import type { RoomEvent } from "./events.ts";
 import type { HistoryQuery } from "./history.ts";
 import { HISTORY_EVENTS, HISTORY_RATE, JOINED_ROOMS, SUBSCRIPTIONS, TRIGGER_RATE, UNNOTICED_MS } from "./limits.ts";
 import { Membership } from "./membership.ts";
-import { RateWindow } from "./rate-window.ts";
 import { type Room, roomNotFound } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { Rooms } from "./rooms.ts";
@@ -122,7 +123,7 @@ export class Client {
     this.#rooms.assertPermitted(this.user, "write");
     if (!room.isInbox) this.#membership(roomId);
     this.#triggers ??= new RateWindow(TRIGGER_RATE);
-    this.#triggers.admit("events");
+    admit(this.#triggers, "events");
     if (room.isInbox) await this.#rooms.assertUserOf(room);
     return room.intake.send({ ...event, from: this.user.id });
   }
@@ -132,7 +133,7 @@ export class Client {
     const room = this.#find(roomId);
     this.#membership(roomId);
     this.#historyRequests ??= new RateWindow(HISTORY_RATE);
-    this.#historyRequests.admit("history requests");
+    admit(this.#historyRequests, "history requests");
     return this.#rooms.stored.read(room, query);
   }
 

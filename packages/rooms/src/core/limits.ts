@@ -1,8 +1,4 @@
-/** A maximum number within any period of a length. */
-export interface RateLimit {
-  readonly count: number;
-  readonly windowMs: number;
-}
+import type { RateLimit } from "../../../async/rate-window.ts";
 
 /** Maximum size of the data of an event as JSON, in bytes. */
 export const DATA_BYTES = 64 * 1024;

@@ -1,5 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
+import { RateWindow } from "../../../async/rate-window.ts";
 import { Topics } from "../../../event-log/topics.ts";
+import { admit } from "./admit.ts";
 import { notify } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
 import { Client, type RoomUser } from "./client.ts";
@@ -13,7 +15,6 @@ import type { RoomHooks } from "./hooks.ts";
 import { Inboxes } from "./inboxes.ts";
 import { CREATION_RATE } from "./limits.ts";
 import type { PublicationClock } from "./position-index.ts";
-import { RateWindow } from "./rate-window.ts";
 import { Retention } from "./retention.ts";
 import { isInbox, Room, roomNotFound, userOf } from "./room.ts";
 import { RoomError } from "./room-error.ts";
@@ -318,7 +319,7 @@ export class Rooms {
     for (const [other, window] of this.#created) if (window.isIdle) this.#created.delete(other);
     const window = this.#created.get(userId) ?? new RateWindow(CREATION_RATE);
     this.#created.set(userId, window);
-    window.admit("new rooms");
+    admit(window, "new rooms");
   }
 
   *#all(): Generator<Room> {

@@ -1,3 +1,5 @@
+import { withTimeout } from "../../../async/timeout.ts";
+
 /** Continues with a value at once, or when it is there. */
 export function andThen<T, Next>(value: T | Promise<T>, next: (value: T) => Next | Promise<Next>): Next | Promise<Next> {
   return value instanceof Promise ? value.then(next) : next(value);
@@ -6,11 +8,5 @@ export function andThen<T, Next>(value: T | Promise<T>, next: (value: T) => Next
 /** Waits for a promise. @throws Error if it is not settled in time */
 export async function withTimeLimit<T>(value: T | Promise<T>, ms: number): Promise<T> {
   if (!(value instanceof Promise)) return value;
-  const { promise, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => reject(new Error(`No result after ${ms} ms.`)), ms);
-  try {
-    return await Promise.race([value, promise]);
-  } finally {
-    clearTimeout(timer);
-  }
+  return withTimeout(value, ms, () => new Error(`No result after ${ms} ms.`));
 }

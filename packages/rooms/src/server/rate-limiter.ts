@@ -1,4 +1,4 @@
-import { RateWindow } from "../core/rate-window.ts";
+import { RateWindow } from "../../../async/rate-window.ts";
 
 export interface RateLimiterConfig {
   /** Maximum number of requests within any period of `windowMs`. */

@@ -1,8 +1,9 @@
 import type { Socket } from "socket.io";
+import { RateWindow } from "../../../async/rate-window.ts";
+import { admit } from "../core/admit.ts";
 import type { Client, Joined, SuspendedClient } from "../core/client.ts";
 import { NO_CURSOR } from "../core/cursor.ts";
 import { NAMED_PEOPLE, REQUEST_RATE, WAITING_REQUESTS } from "../core/limits.ts";
-import { RateWindow } from "../core/rate-window.ts";
 import { RoomError } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import type { Transport, Wire } from "../core/wire.ts";
@@ -177,7 +178,7 @@ export class Connection implements Transport {
     // The room counts events.
     if (ordering === "pipelined") return;
     this.#requests ??= new RateWindow(REQUEST_RATE);
-    this.#requests.admit("requests");
+    admit(this.#requests, "requests");
   }
 
   async #handle(name: string, kind: RequestKind, payload: Payload, acknowledge: Acknowledge | null): Promise<void> {

@@ -7,6 +7,7 @@ import {
   StreamableHTTPClientTransport,
   type Transport,
 } from "@modelcontextprotocol/client";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { restrictedStreamingFetch } from "../../../core/security/restricted-fetch.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { ProcessTransport } from "./process-transport.ts";
@@ -78,8 +79,7 @@ export class McpConnection {
   }
 
   async close(): Promise<void> {
-    const late = new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref());
-    await Promise.race([this.#client.close().catch(() => undefined), late]);
+    await waitAtMost(this.#client.close(), CLOSE_MS).catch(() => undefined);
   }
 }
 

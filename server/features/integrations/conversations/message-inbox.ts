@@ -1,5 +1,5 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
+import { Backoff } from "../../../../packages/async/backoff.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
@@ -16,9 +16,9 @@ export interface MessageInboxOptions {
   readonly now: () => number;
 }
 
-/** Number of attempts to handle a message, and the delay before the second one in ms, which doubles each time. */
+/** Number of attempts to handle a message, and the delays between them. */
 const ATTEMPTS = 8;
-const RETRY_MS = 500;
+const BACKOFF = { firstMs: 500, maxMs: 60_000 };
 
 /** Messages of a service. Each is stored before the service learns that it has arrived, and handled once, in the order of its thread. */
 export class MessageInbox {
@@ -88,6 +88,7 @@ export class MessageInbox {
   async #handle(message: IncomingMessage): Promise<void> {
     const { store, handle, onFailure } = this.#options;
     const { signal } = this.#closing;
+    const backoff = new Backoff(BACKOFF);
     for (let attempt = 1; ; attempt++) {
       signal.throwIfAborted();
       try {
@@ -101,7 +102,7 @@ export class MessageInbox {
           break;
         }
       }
-      await delay(RETRY_MS * 2 ** attempt, undefined, { signal });
+      await backoff.wait({ signal });
     }
     await store.handled(message.id);
   }

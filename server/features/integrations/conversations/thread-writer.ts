@@ -1,4 +1,4 @@
-import { setTimeout as delay } from "node:timers/promises";
+import { Backoff } from "../../../../packages/async/backoff.ts";
 import { type Channel, type PostContext, RejectedError } from "./channel.ts";
 import type { ConversationStore } from "./conversation-store.ts";
 import type { Post } from "./post.ts";
@@ -32,9 +32,8 @@ interface RenderedPost {
   readonly contents: readonly unknown[];
 }
 
-/** Delay before a call is repeated, in ms. Doubles with each failure. */
-const RETRY_MS = 500;
-const MAX_RETRY_MS = 60_000;
+/** Delays before a call is repeated. */
+const BACKOFF = { firstMs: 500, maxMs: 60_000 };
 
 /**
  * Makes a thread show the posts of a session. Sends one message at a time, in their order, and always the newest state: while the service is
@@ -70,19 +69,19 @@ export class ThreadWriter {
    */
   async write(): Promise<number | null> {
     const { onCall, signal } = this.#options;
-    for (let retryMs = RETRY_MS; ; ) {
+    const backoff = new Backoff(BACKOFF);
+    for (;;) {
       signal.throwIfAborted();
       const call = await this.#next();
       if (call === null || typeof call === "number") return call;
       try {
         await call();
         onCall(null);
-        retryMs = RETRY_MS;
+        backoff.reset();
       } catch (error) {
         signal.throwIfAborted();
         onCall(error);
-        await delay(retryMs, undefined, { signal });
-        retryMs = Math.min(retryMs * 2, MAX_RETRY_MS);
+        await backoff.wait({ signal });
       }
     }
   }

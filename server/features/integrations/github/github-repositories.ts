@@ -6,6 +6,7 @@ import type {
   RepositoryReference,
   SessionRepository,
 } from "../../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
@@ -96,7 +97,8 @@ export class GithubRepositories implements SessionRepositories {
     const { github, proxy } = this.#options;
     if (session.repository === null) return {};
     if (session.repository.state !== "ready") {
-      const failure = await Promise.race([this.#clones.run(tenantId, session.id), aborted(signal)]);
+      const late = () => unavailable("The agent did not start in time: its repository is still being cloned.");
+      const failure = await untilAborted(this.#clones.run(tenantId, session.id), signal, late);
       if (failure !== null) throw unavailable(failure);
       await filesPlaced("");
     }
@@ -205,14 +207,6 @@ export class GithubRepositories implements SessionRepositories {
 
 function unavailable(message: string): AgentError {
   return new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
-}
-
-function aborted(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => {
-    const stop = () => reject(unavailable("The agent did not start in time: its repository is still being cloned."));
-    if (signal.aborted) stop();
-    else signal.addEventListener("abort", stop, { once: true });
-  });
 }
 
 /** Returns a handler that names the field of the request in a `NOT_FOUND`. */

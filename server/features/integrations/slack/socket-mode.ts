@@ -1,5 +1,5 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { WebSocket } from "ws";
+import { Backoff } from "../../../../packages/async/backoff.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import type { SlackApi } from "./slack-api.ts";
@@ -16,9 +16,8 @@ export interface SocketModeOptions {
   readonly signal: AbortSignal;
 }
 
-/** Delay before a new connection after a failure, in ms. Doubles with each failure. */
-const RETRY_MS = 500;
-const MAX_RETRY_MS = 60_000;
+/** Delays before a new connection after a failure. */
+const BACKOFF = { firstMs: 500, maxMs: 60_000 };
 /** Slack pings more often. */
 const SILENCE_MS = 60_000;
 
@@ -27,9 +26,9 @@ const SILENCE_MS = 60_000;
  * hours; the next one opens before the old one ends.
  */
 export async function receiveBySocket({ signal, ...options }: SocketModeOptions): Promise<void> {
-  let retryMs = RETRY_MS;
+  const backoff = new Backoff(BACKOFF);
   const onState = (error: unknown) => {
-    if (error === null) retryMs = RETRY_MS;
+    if (error === null) backoff.reset();
     options.onState(error);
   };
   while (!signal.aborted) {
@@ -40,8 +39,7 @@ export async function receiveBySocket({ signal, ...options }: SocketModeOptions)
     } catch (error) {
       if (signal.aborted) return;
       options.onState(error);
-      await delay(retryMs, undefined, { signal }).catch(() => undefined);
-      retryMs = Math.min(retryMs * 2, MAX_RETRY_MS);
+      await backoff.wait({ signal }).catch(() => undefined);
     }
   }
 }

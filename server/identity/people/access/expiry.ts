@@ -1,4 +1,4 @@
-import { SUSPENSION_MS } from "../../../core/util/response-timeout.ts";
+import { SUSPENSION_MS } from "../../../../packages/async/timeout.ts";
 
 /** Grace period after a standstill of the gateway, in ms: a new token may have arrived but not been read yet. */
 const READING_MS = 2000;

@@ -1,9 +1,10 @@
-import { timingSafeEqual } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../../generated/gateway/types.ts";
 import { AddressRanges } from "../../../core/config/address-ranges.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
+import { isSameSecret } from "../../../core/security/is-same-secret.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { Authenticated } from "../access/open-access.ts";
@@ -45,8 +46,8 @@ interface KnownKey {
 /** Authenticates API keys. Keys in use are in memory, so that a request with a key reads and writes no file. */
 export class ApiKeyDirectory implements KeyAuthenticator {
   readonly #options: ApiKeyDirectoryOptions;
-  /** By ID, the least recently read first. */
-  readonly #known = new Map<string, Promise<KnownKey>>();
+  /** By ID. */
+  readonly #known = new BoundedMap<string, Promise<KnownKey>>(LIMITS.tokenCacheSize);
   readonly #attempts: AttemptLimiter;
 
   constructor(options: ApiKeyDirectoryOptions) {
@@ -101,12 +102,7 @@ export class ApiKeyDirectory implements KeyAuthenticator {
 
   #read(id: string): Promise<KnownKey> {
     const known = this.#known.get(id) ?? this.#load(id);
-    this.#known.delete(id);
     this.#known.set(id, known);
-    if (this.#known.size > LIMITS.tokenCacheSize) {
-      const [oldest] = this.#known.keys();
-      if (oldest !== undefined) this.#known.delete(oldest);
-    }
     return known;
   }
 
@@ -156,7 +152,7 @@ export class ApiKeyDirectory implements KeyAuthenticator {
 function expiryOf(key: StoredKey, hash: string, now: number): number | null {
   if (!isSecretOf(key, hash)) throw invalidKey();
   const { previousExpiresAt, expiresAt } = key;
-  const isPrevious = !isEqual(hash, key.hash);
+  const isPrevious = !isSameSecret(hash, key.hash);
   const ends = [expiresAt, isPrevious ? previousExpiresAt : null].filter((end) => end !== null);
   const end = ends.length === 0 ? null : Math.min(...ends);
   if (end !== null && end <= now) throw authFailed("The API key has expired.");
@@ -165,11 +161,7 @@ function expiryOf(key: StoredKey, hash: string, now: number): number | null {
 
 /** Whether a hash is that of the key's secret, or of the one before the last rotation. */
 function isSecretOf({ hash: current, previousHash }: StoredKey, hash: string): boolean {
-  return isEqual(hash, current) || (previousHash !== null && isEqual(hash, previousHash));
-}
-
-function isEqual(one: string, other: string): boolean {
-  return one.length === other.length && timingSafeEqual(Buffer.from(one), Buffer.from(other));
+  return isSameSecret(hash, current) || (previousHash !== null && isSameSecret(hash, previousHash));
 }
 
 function invalidKey(): GatewayError {

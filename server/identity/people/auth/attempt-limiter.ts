@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 
 /** Maximum number of tracked addresses. The least recently active one is dropped first. */
@@ -30,7 +31,7 @@ interface Address {
  */
 export class AttemptLimiter {
   readonly #now: () => number;
-  readonly #addresses = new Map<string, Address>();
+  readonly #addresses = new BoundedMap<string, Address>(REMEMBERED_ADDRESSES);
   readonly #gateways: Pick<Gateways, "publish">;
   readonly #topic: string;
   /** Number of failures that were shared in the current second. */
@@ -98,15 +99,7 @@ export class AttemptLimiter {
 
   #recall(address: string): Address {
     const known = this.#addresses.get(address) ?? { failures: [], pending: 0, waiting: [] };
-    // Delete the key first, so that it moves to the end: the first key in the map is the next to be dropped.
-    this.#addresses.delete(address);
     this.#addresses.set(address, known);
-    if (this.#addresses.size > REMEMBERED_ADDRESSES) this.#forgetOldest();
     return known;
-  }
-
-  #forgetOldest(): void {
-    const [oldest] = this.#addresses.keys();
-    if (oldest !== undefined) this.#addresses.delete(oldest);
   }
 }

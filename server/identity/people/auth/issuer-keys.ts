@@ -1,4 +1,5 @@
 import { errors, type JWTVerifyGetKey } from "jose";
+import { withTimeout } from "../../../../packages/async/timeout.ts";
 import { findKeys, KeySearchError, type KeySet, shown } from "./key-search.ts";
 
 export interface IssuerKeysOptions {
@@ -75,16 +76,8 @@ export class IssuerKeys {
   async check(): Promise<void> {
     if (this.#age < FRESH_MS) return;
     const { issuer, jwksUrl } = this.#options;
-    let timer: NodeJS.Timeout | undefined;
-    const patience = new Promise<never>((_, reject) => {
-      const late = () => reject(new KeySearchError(`No keys came from ${shown(jwksUrl ?? issuer)} within ${CHECK_MS / 1000} s.`));
-      timer = setTimeout(late, CHECK_MS);
-    });
-    try {
-      await Promise.race([this.#fetch(), patience]);
-    } finally {
-      clearTimeout(timer);
-    }
+    const late = () => new KeySearchError(`No keys came from ${shown(jwksUrl ?? issuer)} within ${CHECK_MS / 1000} s.`);
+    await withTimeout(this.#fetch(), CHECK_MS, late);
   }
 
   get #age(): number {

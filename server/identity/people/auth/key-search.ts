@@ -1,4 +1,5 @@
 import { createLocalJWKSet, type JSONWebKeySet } from "jose";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
 
 /** Public keys that verify tokens. */
 export type KeySet = ReturnType<typeof createLocalJWKSet>;
@@ -132,17 +133,9 @@ async function fetchObject(address: string): Promise<Record<string, unknown>> {
   }
   const target = response.headers.get("location");
   if (response.status !== 200) throw new FetchError(address, `${response.status}${target === null ? "" : ` to ${shown(target)}`}`);
-  const value = parsed(text);
+  const value = parsedJson(text);
   if (typeof value !== "object" || value === null) throw new FetchError(address, "200, but no JSON object");
   return value as Record<string, unknown>;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Returns the system's error code, which `fetch` wraps. */

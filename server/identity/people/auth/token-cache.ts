@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Claims } from "../../../core/request/membership.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
 
 interface Entry {
   claims: Claims;
@@ -13,7 +14,7 @@ interface Entry {
  * oldest entry is removed.
  */
 export class TokenCache {
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new BoundedMap<string, Entry>(LIMITS.tokenCacheSize);
 
   get size(): number {
     return this.#entries.size;
@@ -33,10 +34,6 @@ export class TokenCache {
   set(token: string, claims: Claims, now: number): void {
     const until = Math.min(claims.expiresAt ?? Number.POSITIVE_INFINITY, now + LIMITS.tokenCacheTime);
     this.#entries.set(keyOf(token), { claims, until });
-    if (this.#entries.size > LIMITS.tokenCacheSize) {
-      const [first] = this.#entries.keys();
-      if (first !== undefined) this.#entries.delete(first);
-    }
   }
 
   /**

@@ -1,3 +1,4 @@
+import { withTimeout } from "../../../../packages/async/timeout.ts";
 import type { Config } from "../../../core/config/environment.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
 import type { Email } from "../../provider/email.ts";
@@ -28,13 +29,8 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
     // Otherwise the address in the link comes from the request, and could be that of another site.
     if (publicUrl === null) throw new Error("Emails contain links to the gateway. Set PUBLIC_URL to its address.");
     const { emailSender } = await import("../../provider/email.ts");
-    const { promise: late, reject } = Promise.withResolvers<never>();
-    const timer = setTimeout(() => reject(new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`)), PATIENCE_MS);
-    try {
-      await Promise.race([emailSender(mail.smtpUrl, mail.from)(emailOf(invitation)), late]);
-    } finally {
-      clearTimeout(timer);
-    }
+    const late = () => new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`);
+    await withTimeout(emailSender(mail.smtpUrl, mail.from)(emailOf(invitation)), PATIENCE_MS, late);
   };
 }
 

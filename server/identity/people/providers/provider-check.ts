@@ -1,6 +1,6 @@
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError, REQUEST_MS, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import type { ProviderEndpoints } from "../../provider/protocol.ts";
 
 /** A provider as its administrator has described it. */
@@ -70,7 +70,7 @@ async function request(
 ): Promise<{ readonly status: number; readonly body: Readonly<Record<string, unknown>> }> {
   try {
     const response = await send(url, options);
-    return { status: response.status, body: parsed(await response.text()) };
+    return { status: response.status, body: parsedRecord(await response.text()) ?? {} };
   } catch (error) {
     if (!(error instanceof HostNotPermittedError)) throw wrongIssuer(`${url} gave no usable answer within ${REQUEST_MS / 1000} s.`);
     throw wrongIssuer(`${error.message} The operator can permit the network with SIGN_IN_PROVIDER_NETWORKS.`);
@@ -81,15 +81,6 @@ function endpoint(metadata: Readonly<Record<string, unknown>>, name: string): st
   const url = metadata[name];
   if (typeof url === "string" && URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return url;
   throw wrongIssuer(`Its configuration has no valid ${name}.`);
-}
-
-function parsed(text: string): Readonly<Record<string, unknown>> {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isRecord(value) ? value : {};
-  } catch {
-    return {};
-  }
 }
 
 function wrongIssuer(reason: string): GatewayError {

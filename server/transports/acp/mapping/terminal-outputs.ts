@@ -1,5 +1,6 @@
 import type { TerminalStream } from "../../../../generated/gateway/types.ts";
 import { OutputTail } from "../../../agents/process/output-tail.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
 
 /** Number of bytes kept from the end of a terminal's output, in UTF-8. */
 const OUTPUT_BYTES = 64 * 1024;
@@ -9,13 +10,11 @@ const CUT = "…\n";
 
 /** Output of a turn's terminals, for clients that cannot show the terminals themselves. */
 export class TerminalOutputs {
-  readonly #tails = new Map<string, OutputTail>();
+  readonly #tails = new BoundedMap<string, OutputTail>(MAX_TERMINALS);
 
   take({ terminalId, data }: TerminalStream): void {
     let tail = this.#tails.get(terminalId);
     if (tail === undefined) {
-      const [oldest] = this.#tails.keys();
-      if (oldest !== undefined && this.#tails.size >= MAX_TERMINALS) this.#tails.delete(oldest);
       tail = new OutputTail(OUTPUT_BYTES);
       this.#tails.set(terminalId, tail);
     }

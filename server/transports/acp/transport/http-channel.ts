@@ -1,8 +1,8 @@
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { startTimeout } from "../../../../packages/async/timeout.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { startResponseTimeout } from "../../../core/util/response-timeout.ts";
 import type { AcpChannel, MessageRoute } from "../acp-channel.ts";
 import { OutboundStream, sseComment, sseMessage } from "./outbound-stream.ts";
 
@@ -217,6 +217,6 @@ export class HttpChannel implements AcpChannel {
   }
 
   #endLater(reason: string): (() => void) | undefined {
-    return this.#isOpen ? startResponseTimeout(LIMITS.acpHttpIdle, () => this.close(CLOSE_CODES.SLOW_CONSUMER, reason)) : undefined;
+    return this.#isOpen ? startTimeout(LIMITS.acpHttpIdle, () => this.close(CLOSE_CODES.SLOW_CONSUMER, reason)) : undefined;
   }
 }

@@ -1,26 +1,26 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { RateWindow } from "./rate-window.ts";
+import { MessageRate } from "./message-rate.ts";
 
 const { messagesPerWindow, messageWindow, limitedWindowsBeforeClose } = LIMITS;
 
 test("as many messages as the limit says are admitted at once, and not one more", () => {
-  const window = new RateWindow();
+  const window = new MessageRate();
   for (let count = 0; count < messagesPerWindow; count++) expect(window.admit(5000).kind).toBe("admitted");
   expect(window.admit(5000)).toEqual({ kind: "limited", retryAfterMs: messageWindow });
 });
 
 test("a message is admitted when it comes as late as it was told to, and not a millisecond earlier", () => {
-  const early = new RateWindow();
-  const late = new RateWindow();
+  const early = new MessageRate();
+  const late = new MessageRate();
   for (const window of [early, late]) for (let count = 0; count < messagesPerWindow; count++) window.admit(5000 + count);
   expect(early.admit(5000 + messageWindow - 1)).toEqual({ kind: "limited", retryAfterMs: 1 });
   expect(late.admit(5000 + messageWindow).kind).toBe("admitted");
 });
 
 test("messages that were rejected do not count", () => {
-  const window = new RateWindow();
+  const window = new MessageRate();
   for (let count = 0; count < messagesPerWindow; count++) window.admit(0);
   for (let count = 0; count < 1000; count++) window.admit(messageWindow - 1);
   expect(window.admit(messageWindow).kind).toBe("admitted");
@@ -29,7 +29,7 @@ test("messages that were rejected do not count", () => {
 test("in no window are more messages admitted than the limit says", () => {
   fc.assert(
     fc.property(fc.array(fc.nat({ max: 1000 }), { minLength: 1, maxLength: 400 }), (gaps) => {
-      const window = new RateWindow();
+      const window = new MessageRate();
       const admitted: number[] = [];
       let now = 0;
       for (const gap of gaps) {
@@ -46,7 +46,7 @@ test("in no window are more messages admitted than the limit says", () => {
 
 /** Fills every window with twice the messages that are allowed, and returns the verdict at the end of each. */
 function flood(windows: number, pauseAfter = -1): string[] {
-  const window = new RateWindow();
+  const window = new MessageRate();
   const verdicts: string[] = [];
   for (let index = 0; index < windows; index++) {
     const start = (index + (pauseAfter !== -1 && index > pauseAfter ? 1 : 0)) * messageWindow;
@@ -63,7 +63,7 @@ test("a connection that is limited in as many windows in a row as the limit says
 });
 
 test("a flood too is told when its next message would be heard", () => {
-  const window = new RateWindow();
+  const window = new MessageRate();
   for (let index = 0; index < limitedWindowsBeforeClose; index++) {
     for (let count = 0; count <= messagesPerWindow; count++) window.admit(index * messageWindow);
   }
