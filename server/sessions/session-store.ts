@@ -1,6 +1,7 @@
 import type { SessionRepository, SessionStatus } from "../../generated/gateway/types.ts";
-import { type Columns, flag, fromRows, group, json, toSql } from "../core/storage/columns.ts";
+import { type Columns, flag, fromRows, group, json, type Row, toSql } from "../core/storage/columns.ts";
 import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
+import type { OpenDatabase } from "../core/storage/open-database.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import type { SessionChange, SessionRecord } from "./session-record.ts";
@@ -45,6 +46,7 @@ const RECORD: Columns<SessionRecord> = {
 
 const COLUMNS: Columns<StoredSession> = { ...RECORD, isCopying: flag("is_copying"), copiedSeq: "copied_seq", turnUser: "turn_user" };
 
+const READ = "SELECT * FROM sessions WHERE id = ?";
 /** Reads the `id` and `epoch` of all sessions. */
 export const READ_EPOCHS = "SELECT id, epoch FROM sessions";
 
@@ -52,7 +54,12 @@ type Reader = Pick<Storage, "query">;
 
 /** Returns null if the tenant has no such session. */
 export async function readSession(storage: Reader, tenantId: string, id: string): Promise<StoredSession | null> {
-  return fromRows(COLUMNS, await query(storage, tenantId, "SELECT * FROM sessions WHERE id = ?", [id]))[0] ?? null;
+  return fromRows(COLUMNS, await query(storage, tenantId, READ, [id]))[0] ?? null;
+}
+
+/** Like `readSession`, for a thread with its own connection to the registry. */
+export function readSessionIn(registry: OpenDatabase, id: string): StoredSession | null {
+  return fromRows(COLUMNS, registry.statement(READ).all(id) as Row[])[0] ?? null;
 }
 
 /** Returns those of some sessions that exist, by ID. */
@@ -167,6 +174,6 @@ export function setEpochs(epoch: string): Statement {
   return { sql: "UPDATE sessions SET epoch = ?", params: [epoch] };
 }
 
-function query<Found = Record<string, SqlValue>>(storage: Reader, tenantId: string, sql: string, params: readonly SqlValue[] = []) {
+function query<Found = Row>(storage: Reader, tenantId: string, sql: string, params: readonly SqlValue[] = []) {
   return storage.query<Found>({ kind: "registry", tenantId }, sql, params);
 }

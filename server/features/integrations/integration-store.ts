@@ -1,7 +1,8 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
+import { type Columns, fromRows, group, json } from "../../core/storage/columns.ts";
 import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
-import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Connection, IntegrationSettings } from "./integration.ts";
 
@@ -28,17 +29,16 @@ export interface StoredConnection {
   readonly version: number;
 }
 
-interface Row extends Record<string, SqlValue> {
-  name: string;
-  settings: string;
-  secrets: string;
-  account: string;
-  connected_by: string;
-  connected_at: number;
-  failure: string | null;
-  failed_at: number | null;
-  version: number;
-}
+const COLUMNS: Columns<StoredConnection> = {
+  name: "name",
+  settings: json("settings"),
+  secrets: "secrets",
+  account: "account",
+  connectedBy: "connected_by",
+  connectedAt: "connected_at",
+  failure: group({ message: "failure", at: "failed_at" }),
+  version: "version",
+};
 
 const TENANT_ID = new RegExp(SCALARS.TenantId.pattern);
 const WRITE = `
@@ -59,13 +59,16 @@ export class IntegrationStore {
   }
 
   async list(tenantId: string): Promise<StoredConnection[]> {
-    const rows = await this.#storage.query<Row>({ kind: "registry", tenantId }, "SELECT * FROM integrations ORDER BY name", []);
-    return rows.map(fromRow);
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, "SELECT * FROM integrations ORDER BY name", []));
   }
 
   async read(tenantId: string, name: string): Promise<StoredConnection | null> {
-    const rows = await this.#storage.query<Row>({ kind: "registry", tenantId }, "SELECT * FROM integrations WHERE name = ?", [name]);
-    return rows.map(fromRow)[0] ?? null;
+    return (
+      fromRows(
+        COLUMNS,
+        await this.#storage.query({ kind: "registry", tenantId }, "SELECT * FROM integrations WHERE name = ?", [name]),
+      )[0] ?? null
+    );
   }
 
   /** Like `read`, for a tenant that may not exist. */
@@ -121,19 +124,6 @@ export class IntegrationStore {
     };
     await this.#storage.transact({ kind: "registry", tenantId }, [statement]);
   }
-}
-
-function fromRow({ connected_by, connected_at, failure, failed_at, settings, ...row }: Row): StoredConnection {
-  return {
-    name: row.name,
-    secrets: row.secrets,
-    account: row.account,
-    version: row.version,
-    settings: JSON.parse(settings) as IntegrationSettings,
-    connectedBy: connected_by,
-    connectedAt: connected_at,
-    failure: failure === null ? null : { message: failure, at: failed_at ?? 0 },
-  };
 }
 
 /** Path of an integration, by which the journal names it and its secrets are bound to it. */

@@ -3,6 +3,7 @@ import { type StorageError, toStorageError } from "../../../../packages/event-lo
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { CONVERSATION, HAS_TEXT, TURN_TEXT } from "../../../sessions/history/history.ts";
+import { readSessionIn } from "../../../sessions/session-store.ts";
 import { BLANK, type Document, SESSIONS } from "./document.ts";
 import type { DocumentWriter } from "./document-writer.ts";
 import { readDatabase } from "./index-file.ts";
@@ -28,17 +29,6 @@ export interface SessionIndexerOptions {
   readonly onFault: (sessionId: string, error: StorageError) => void;
 }
 
-interface SessionRow {
-  name: string;
-  agent_type: string;
-  project_id: string | null;
-  created_by: string;
-  created_at: number;
-  epoch: string;
-  last_seq: number;
-  is_copying: number;
-}
-
 type Message = Pick<Document, "seq" | "time" | "turnId" | "userId" | "role" | "text">;
 
 /** The next part of a conversation. */
@@ -55,7 +45,7 @@ const NOTHING: Reading = { keptSeq: 0, messages: [], hasMore: false, lastSeq: 0 
 const READ_LENGTH = 200_000;
 const READ_MESSAGES = 500;
 
-// @reads sessions, events, said: the index thread has its own connections to the databases.
+// @reads events, said: the index thread has its own connections to the databases.
 const MESSAGES = `
   SELECT seq, type, json ->> '$.ts' AS time, json ->> '$.turnId' AS turnId, json ->> '$.userId' AS userId,
     coalesce(json ->> '$.text', json ->> '$.content', json ->> '$.finalText', json ->> '$.partialText', '') AS text
@@ -75,13 +65,13 @@ export class SessionIndexer {
   advance(source: string, isApplied: boolean): SessionProgress {
     const { index, registry, writer, hasRoom } = this.#options;
     const sessionId = source.slice(SESSIONS.length);
-    const row = registry.statement("SELECT * FROM sessions WHERE id = ?").get(sessionId) as SessionRow | undefined;
-    if (row === undefined) {
+    const row = readSessionIn(registry, sessionId);
+    if (row === null) {
       index.statement("DELETE FROM sessions WHERE source = ?").run(source);
       return writer.removeSome(source, 0) ? "more" : "done";
     }
-    if (row.is_copying === 1) return "waiting";
-    const stamp = JSON.stringify([row.epoch, row.agent_type, row.project_id]);
+    if (row.isCopying) return "waiting";
+    const stamp = JSON.stringify([row.epoch, row.agentType, row.projectId]);
     const known = index.statement("SELECT seq FROM sessions WHERE source = ? AND stamp = ?").pluck().get(source, stamp) as
       | number
       | undefined;
@@ -93,12 +83,12 @@ export class SessionIndexer {
     save(reading.keptSeq);
     if (writer.removeSome(source, reading.keptSeq + 1)) return "more";
     if (!hasRoom) return "waiting";
-    const shared = { ...BLANK, subject: source, audience: "session:read", agentType: row.agent_type, projectId: row.project_id };
-    writer.replace(source, [{ ...shared, type: "session", time: row.created_at, userId: row.created_by, title: row.name }]);
+    const shared = { ...BLANK, subject: source, audience: "session:read", agentType: row.agentType, projectId: row.projectId };
+    writer.replace(source, [{ ...shared, type: "session", time: row.createdAt, userId: row.createdBy, title: row.name }]);
     for (const message of reading.messages) if (message.text !== "") writer.add(source, { ...shared, ...message, type: "message" });
     save(reading.messages.at(-1)?.seq ?? reading.keptSeq);
     if (reading.hasMore) return "more";
-    return reading.lastSeq < row.last_seq ? "behind" : "done";
+    return reading.lastSeq < row.lastSeq ? "behind" : "done";
   }
 
   /** Returns null if the session cannot be read. Its errors must not be taken for damage of the index. */
