@@ -5,7 +5,8 @@ import { refName, resolved } from "../../../spec/test/gateway-model.ts";
 import { ENDPOINTS, type Endpoint, exampleRequest, FULL_EXAMPLES, urlOf } from "../../test/endpoints/endpoints.ts";
 import { brokenValues } from "../../test/fixtures/broken-values.ts";
 import { diskState, settle } from "../../test/fixtures/disk-state.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const OPERATIONS = ENDPOINTS.filter(({ authenticated }) => authenticated);
 
@@ -28,7 +29,7 @@ async function refusal(gateway: TestGateway, method: string, url: string, option
 }
 
 test("a query parameter that breaks a rule, or comes twice, is 400 and named", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   let tried = 0;
   for (const operation of OPERATIONS) {
     for (const { wireName, in: place, schema } of operation.parameters) {
@@ -58,7 +59,7 @@ test("a query parameter that breaks a rule, or comes twice, is 400 and named", a
 });
 
 test("a required query parameter that is missing is 400 and named; one that nobody knows is passed over", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   for (const operation of OPERATIONS) {
     for (const { wireName, in: place, required } of operation.parameters) {
       if (place !== "query" || !required) continue;
@@ -72,7 +73,7 @@ test("a required query parameter that is missing is 400 and named; one that nobo
 });
 
 test("a session id in a path that is none is rejected, or nothing is found, and no path leaves the API", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const uuid = randomUUID();
   const noIds = ["..%2f..%2fetc", "%2e%2e", "nonsense", "%00", "..", "1", `${uuid}x`, `${uuid}%0a`, "%F0%9F%92%A1", "a".repeat(4000)];
   for (const id of noIds) {
@@ -86,7 +87,7 @@ test("a session id in a path that is none is rejected, or nothing is found, and 
 });
 
 test("an iteration in a path that is no number above zero is rejected", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const sessionId = await (await gateway.connect()).createSession();
   for (const iteration of ["0", "-1", "1.5", "a", "%20", "1e1", "9".repeat(400)]) {
     const refused = await refusal(gateway, "GET", `/api/v1/sessions/${sessionId}/files/at/${iteration}?path=a`);
@@ -95,7 +96,7 @@ test("an iteration in a path that is no number above zero is rejected", async ()
 });
 
 test("a body that breaks a rule is 400 and names the field, and nothing changes", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway({ isPrivate: true });
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await settle(client);
@@ -114,7 +115,7 @@ test("a body that breaks a rule is 400 and names the field, and nothing changes"
 });
 
 test("a body that is no JSON, or no object, is rejected and creates nothing", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const deep = LIMITS.jsonDepth - 1;
   const bodies: [string, string][] = [
     ['{"agentType":', "INVALID_JSON"],
@@ -135,14 +136,14 @@ test("a body that is no JSON, or no object, is rejected and creates nothing", as
 });
 
 test("a body that is not UTF-8 is rejected", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const body = Buffer.concat([Buffer.from('{"agentType":"echo","name":"'), Buffer.from([0xff]), Buffer.from('"}')]);
   const response = await fetch(`${gateway.url}/api/v1/sessions`, { method: "POST", body, headers: { "content-type": "application/json" } });
   expect(await response.json()).toMatchObject({ status: 400, code: "INVALID_JSON" });
 });
 
 test("a body is read when its type is JSON, however that is written, and otherwise the header is named", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const create = (type: string) => ({ body: '{"agentType":"echo"}', headers: { "content-type": type } });
   const others = [
     "text/plain",
@@ -162,7 +163,7 @@ test("a body is read when its type is JSON, however that is written, and otherwi
 });
 
 test("a body of the largest size is read, one byte more is 413, however it comes", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const ofBytes = (bytes: number) => {
     const head = '{"agentType":"echo","x":"';
     return `${head}${"x".repeat(bytes - head.length - 2)}"}`;
@@ -184,7 +185,7 @@ test("a body of the largest size is read, one byte more is 413, however it comes
 });
 
 test("a header that breaks a rule is rejected and named", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const sessionId = await (await gateway.connect()).createSession();
   for (const key of ["", "a".repeat(256)]) {
     const refused = await refusal(gateway, "POST", "/api/v1/sessions", {
@@ -200,7 +201,7 @@ test("a header that breaks a rule is rejected and named", async () => {
 });
 
 test("what the schema cannot say is named by its place in the request, too", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession();
   await client.join(sessionId);

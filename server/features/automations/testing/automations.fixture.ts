@@ -1,6 +1,9 @@
 import { expect } from "vitest";
+import { exampleObject } from "../../../../spec/test/example-files.ts";
 import type { Fixture } from "../../../test/endpoints/fixture.ts";
 import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+
+const EXAMPLE_TRIGGERS = exampleObject("TriggerPreview", "valid-full")["triggers"] as { type: string }[];
 
 /** A run that waits for an approval. */
 async function waiting(tenant: TestTenant) {
@@ -14,6 +17,8 @@ async function waiting(tenant: TestTenant) {
 export default {
   requests: {
     "Automations.create": () => ({ body: { agentType: "echo", prompt: "Review", triggers: [{ type: "webhook", scheme: "none" }] } }),
+    // A webhook has no planned times, so its fields have no effect on a preview.
+    "Automations.preview": () => ({ body: { triggers: EXAMPLE_TRIGGERS.filter(({ type }) => type !== "webhook") } }),
     "Automations.runs": waiting,
     AutomationRuns: waiting,
     AutomationRunSteps: waiting,
