@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { slowestFirst } from "./scripts/test/slowest-first.ts";
@@ -8,6 +8,7 @@ import { slowestFirst } from "./scripts/test/slowest-first.ts";
 
 type Options = NonNullable<TestProjectInlineConfiguration["test"]>;
 
+const WORKERS = 2;
 const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages,examples}";
 /** `conformance/documents` is a package with its own tools and configuration. */
 const EXCLUDED = [...defaultExclude, "conformance/documents/**"];
@@ -48,11 +49,11 @@ const NEEDS_OWN_PROCESS =
   /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|limitFiles\(process\.pid|\.tsx";/;
 
 /** Returns the project `name`, and `name-isolated` for those of its files that need their own process. */
-function withIsolated(name: string, include: string[], exclude: string[]): Options[] {
+function withIsolated(name: string, include: string[], exclude: string[], options: Options = {}): Options[] {
   const isolated = globSync(include, { exclude }).filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
   return [
-    { ...SHARED_PROCESS, name, include, exclude: [...exclude, ...isolated] },
-    { name: `${name}-isolated`, include: isolated, exclude },
+    { ...SHARED_PROCESS, name, include, exclude: [...exclude, ...isolated], ...options },
+    { name: `${name}-isolated`, include: isolated, exclude, ...options },
   ];
 }
 
@@ -61,29 +62,32 @@ function suite(name: string, options: Options = {}): Options {
   return { ...SHARED_PROCESS, name, include: [`${FOLDERS}/**/*.${name}-test.ts`], exclude: EXCLUDED, ...options };
 }
 
-// Vitest runs projects with different numbers of workers one after the other, and asks for their order.
 const PROJECTS: Options[] = [
-  ...withIsolated("unit", [`${FOLDERS}/**/*.test.ts`], [...EXCLUDED, ...END_TO_END]),
+  // One worker more than cores, because tests of retries and timeouts wait.
+  ...withIsolated("unit", [`${FOLDERS}/**/*.test.ts`], [...EXCLUDED, ...END_TO_END], {
+    maxWorkers: Math.min(availableParallelism(), 8) + 1,
+  }),
   ...withIsolated("e2e", END_TO_END, EXCLUDED),
   suite("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
   suite("s3"),
-  suite("browser", { maxWorkers: 1, sequence: { groupOrder: 1 } }),
+  suite("browser", { maxWorkers: 1 }),
   // Each file starts servers and runs many checks at a time.
-  suite("conformance", { maxWorkers: 1, sequence: { groupOrder: 1 } }),
+  suite("conformance", { maxWorkers: 1 }),
   // The tests wait for heartbeats, takeovers and timeouts for about half of their time.
-  suite("cluster", { maxWorkers: 4, sequence: { groupOrder: 2 }, globalSetup: "server/cluster/testing/start-postgres.ts" }),
+  suite("cluster", { maxWorkers: 4, globalSetup: "server/cluster/testing/start-postgres.ts" }),
 ];
 
 export default defineConfig({
   test: {
     pool: "forks",
     globalSetup: ["scripts/test/run-folder.ts"],
-    maxWorkers: 2,
+    maxWorkers: WORKERS,
     // Tests wait for events, so these limits only end a test that hangs.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 100_000 } },
     sequence: { sequencer: slowestFirst(SLOWEST) },
-    projects: PROJECTS.map((test) => ({ extends: true, test })),
+    // Only projects with the same number of workers can run together.
+    projects: PROJECTS.map((test) => ({ extends: true, test: { ...test, sequence: { groupOrder: Number(test.maxWorkers ?? WORKERS) } } })),
   },
 });
