@@ -87,7 +87,10 @@ function shutDownOnSignal(close: () => Promise<void>, { untilStdinEnds }: NodeOp
     if (ending) return;
     ending = true;
     log.info({ cause }, "shutting down");
-    setTimeout(() => process.exit(0), LIMITS.shutdown - SHUTDOWN_MARGIN_MS).unref();
+    setTimeout(() => {
+      log.warn("shutdown timed out");
+      process.exit(0);
+    }, LIMITS.shutdown - SHUTDOWN_MARGIN_MS).unref();
     await close().catch((error: unknown) => log.error({ error }, "shutdown failed"));
     process.exit(0);
   };

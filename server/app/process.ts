@@ -125,7 +125,10 @@ function endOnSignals(app: App, dataDir: string, log: Logger): void {
     const isRestart = signal === "SIGUSR2";
     const exit = isRestart ? startAgain : () => process.exit(0);
     log.info({ signal }, isRestart ? "restarting" : "shutting down");
-    setTimeout(exit, LIMITS.shutdownTime - SHUTDOWN_MARGIN_MS).unref();
+    setTimeout(() => {
+      log.warn("shutdown timed out");
+      exit();
+    }, LIMITS.shutdownTime - SHUTDOWN_MARGIN_MS).unref();
     const reason = isRestart ? "The gateway restarts." : "The gateway shuts down.";
     await app.close(reason, isRestart).catch((error: unknown) => log.error({ error }, "shutdown failed"));
     exit();
