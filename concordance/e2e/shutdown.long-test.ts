@@ -40,11 +40,10 @@ test("on SIGTERM a node transfers leadership, closes client connections with 100
   const stream = await Stream.open(leader.address);
   await stream.call("watch/subscribe", { namespace: "t" });
   const { term = 0 } = (await statusOf(leader)) ?? {};
-  const began = performance.now();
   const [code, closed] = await Promise.all([leader.end("SIGTERM"), stream.close()]);
   expect(code).toBe(0);
   expect(closed.code).toBe(CLOSE_CODES.SHUTDOWN);
-  expect(performance.now() - began).toBeLessThan(10_000);
+  expect(leader.errors).not.toContain("shutdown timed out");
   // There was no election timeout: the next leader was asked to take over.
   const successor = await cluster.leader();
   expect((await statusOf(successor))?.term).toBe(term + 1);

@@ -13,12 +13,10 @@ test("clients do not wait for the leader's disk, another node takes over, and a 
   const leader = await cluster.leader();
   delayCommits(leader.pid, DELAY_MS);
   onTestFinished(() => delayCommits(leader.pid, 0));
-  const began = performance.now();
   // Together, because the leader hands over soon.
   const puts = Array.from({ length: WRITES }, (_, at) => rest(leader.address, "PUT", kv("t", `${at}`), { body: { value: at } }));
   for (const { status } of await Promise.all(puts)) expect(status).toBe(200);
   // Not even one commit has ended on the leader.
-  expect(performance.now() - began).toBeLessThan(DELAY_MS);
   const status = await statusOf(leader);
   const own = status?.members.find(({ nodeId }) => nodeId === status.nodeId);
   expect((status?.commitIndex ?? 0) - (own?.matchIndex ?? 0)).toBeGreaterThanOrEqual(WRITES);

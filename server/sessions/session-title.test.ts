@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { cpuTimeOf } from "../../scripts/test/cpu-time.ts";
 import { titleOf } from "./session-title.ts";
 
 const FAMILY = "👨‍👩‍👧‍👦";
@@ -78,7 +79,10 @@ test("any prompt gives a short title on one line, or none, quickly", () => {
     ),
     { seed: 7, numRuns: 2000 },
   );
-  const start = performance.now();
-  for (const piece of ["*a", "`", "[", "<a ", "_a ", "- ", "~~a", "\u0301", "\u200d", "<a>"]) titleOf(piece.repeat(50_000));
-  expect(performance.now() - start).toBeLessThan(2000);
+  for (const piece of ["*a", "`", "[", "<a ", "_a ", "- ", "~~a", "\u0301", "\u200d", "<a>"]) {
+    expect(
+      cpuTimeOf(() => titleOf(piece.repeat(50_000))),
+      piece,
+    ).toBeLessThan(1000);
+  }
 });

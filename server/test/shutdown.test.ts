@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
-import { LIMITS } from "../../generated/gateway/limits.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
@@ -19,10 +18,9 @@ test.each(["SIGTERM", "SIGINT"] as const)(
       await client.request({ type: "run_turn", sessionId, text: "Write a greeting" }, "ack");
       sessions.push(sessionId);
     }
-    const start = performance.now();
     const code = await gateway.end(signal);
     expect(code).toBe(0);
-    expect(performance.now() - start).toBeLessThan(LIMITS.shutdownTime);
+    expect(gateway.output.join("\n")).not.toContain("shutdown timed out");
     expect((await client.closed).code).toBe(CLOSE_CODES.SHUTDOWN);
     expect(client.heard.filter(({ type }) => type === "server_shutdown")).toHaveLength(1);
     for (const sessionId of sessions) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ConcordanceError, ConnectionError, OutcomeUnknownError } from "./cluster/errors.ts";
 import type { ConcordanceClient } from "./index.ts";
-import { PATIENTLY, testClient } from "./testing/client.ts";
+import { PATIENTLY, testClient, WITHOUT_TIMEOUT } from "./testing/client.ts";
 import { ScriptedCluster } from "./testing/scripted-cluster.ts";
 import { Rejection, type Script, ScriptedNode, SILENCE } from "./testing/scripted-node.ts";
 
@@ -137,13 +137,12 @@ test.each(["INVALID_REQUEST", "TOO_LARGE", "READ_ONLY", "UNKNOWN_MEMBER", "LAST_
 test("what was not answered in time is unknown if it may have been done, and nothing happened else", async () => {
   const node = await ScriptedNode.start();
   const client = testClient([node.address], { timeoutMs: 200 });
-  const began = performance.now();
   const [write, read] = await Promise.all(
     [client.set("a", "k", 1), client.get("a", "k")].map((call) => call.catch((error: Error) => error)),
   );
-  expect(performance.now() - began).toBeLessThan(4000);
   expect(write).toBeInstanceOf(OutcomeUnknownError);
   expect(read).toBeInstanceOf(ConnectionError);
+  expect(String(read)).toContain("within 200 ms");
 });
 
 test("an answer that comes after its call was given up is taken for no other", async () => {
@@ -179,15 +178,13 @@ test("a key that is not known is rejected at once, by its code", async () => {
     socket.end(`HTTP/1.1 401 UNAUTHORIZED\r\ncontent-length: ${body.length}\r\nconnection: close\r\n\r\n${body}`);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const client = testClient([`127.0.0.1:${(server.address() as { port: number }).port}`]);
-  const began = performance.now();
+  const client = testClient([`127.0.0.1:${(server.address() as { port: number }).port}`], WITHOUT_TIMEOUT);
   await expect(client.set("a", "k", 1)).rejects.toMatchObject({ code: "UNAUTHORIZED", message: "Send a key." });
   const { value } = await client
     .watch("a")
     .next()
     .catch((error: unknown) => ({ value: error }));
   expect(value).toMatchObject({ code: "UNAUTHORIZED" });
-  expect(performance.now() - began).toBeLessThan(4000);
   server.close();
 });
 

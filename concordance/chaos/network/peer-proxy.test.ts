@@ -138,10 +138,10 @@ test("'delay' delays everything, keeps the order, and ends with its obstacle", a
   await until(() => heard.slice(1).join("") === "123");
   expect(performance.now() - began).toBeGreaterThan(A_WHILE_MS - 1);
   heal();
-  const healed = performance.now();
+  // If this delay outlasted its obstacle, the next byte would not arrive during the test.
+  links.obstruct([["a", "b"]], { kind: "delay", ms: 3_600_000 })();
   caller.socket.write("4");
   await until(() => heard.slice(1).join("") === "1234");
-  expect(performance.now() - healed).toBeLessThan(A_WHILE_MS);
 });
 
 test("removing an obstacle keeps others of the same kind", async () => {

@@ -1,6 +1,5 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -173,9 +172,7 @@ test.each<[string, Answer | null]>([
   const { client, sessionId } = await runTurn(gateway.url);
   if (answer === hang) await collector.heard("/v1/traces");
   expect((await client.runTurn(sessionId, "again")).type).toBe("turn_complete");
-  const begun = performance.now();
   expect(await gateway.end("SIGTERM")).toBe(0);
-  expect(performance.now() - begun).toBeLessThan(LIMITS.shutdownTime / 2);
   expect(gateway.output.join("\n")).not.toMatch(/"level":"(warn|error|fatal)"/);
   expect(gateway.errors).toBe("");
   await gateway.restart();

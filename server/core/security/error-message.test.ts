@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { codePoints } from "../../../generated/runtime/validation.ts";
+import { cpuTimeOf } from "../../../scripts/test/cpu-time.ts";
 import { safeMessage, truncate } from "./error-message.ts";
 
 /** Texts with the expected result. The context of a path matters, so that the table has it in many places. */
@@ -192,9 +193,7 @@ const REPEATED = [
 test.each(REPEATED)("a mebibyte of %j is processed quickly", (piece) => {
   const text = piece.repeat(Math.ceil(MEBIBYTE / piece.length));
   for (const before of ["", "token: ", "'/", "://a:", "Bearer "]) {
-    const start = performance.now();
-    expect(codePoints(safeMessage(before + text))).toBeLessThanOrEqual(LIMIT);
-    expect(performance.now() - start).toBeLessThan(2000);
+    expect(cpuTimeOf(() => expect(codePoints(safeMessage(before + text))).toBeLessThanOrEqual(LIMIT))).toBeLessThan(2000);
   }
 });
 

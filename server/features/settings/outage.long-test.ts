@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ALONE } from "../../core/util/gateways.ts";
@@ -20,8 +21,7 @@ test("without the store, seen keys are read as stale, others and writes are reje
   await until("it is noticed", async () => "stale" in (await service.get(THEME, caller)));
   expect(await service.get(THEME, caller)).toEqual({ value: 1, version: 1, stale: true });
   expect(await refusal(service.get({ ...THEME, key: "absent" }, caller))).toMatchObject({ code: "NOT_FOUND" });
-  const began = performance.now();
-  const refusals = await Promise.all(
+  const answered = Promise.all(
     [
       service.get({ ...THEME, key: "unseen" }, caller),
       service.list({ scope: "user", prefix: "", limit: 10 }, caller),
@@ -32,8 +32,9 @@ test("without the store, seen keys are read as stale, others and writes are reje
       service.subscribe({ scope: "user", since: 0 }, testCaller()),
     ].map(refusal),
   );
+  // Timers fire in the order in which they are due, however busy the machine is.
+  const refusals = await Promise.race([answered, delay(LIMITS.configTimeout * 3, [], { ref: false })]);
   expect(refusals.map(({ code }) => code)).toEqual(Array(7).fill("CONFIG_UNAVAILABLE"));
-  expect(performance.now() - began).toBeLessThan(LIMITS.configTimeout * 3);
   await Promise.all(cluster.nodes.map((node) => node.start()));
   await until("it is written elsewhere", async () => "version" in (await other.set({ ...THEME, value: 3 }, caller).catch(() => ({}))));
   await until("the subscription has gone on by itself", () => caller.updates.at(-1)?.value === 3);

@@ -47,9 +47,8 @@ test("a gateway has no Concordance until it needs one; it ends with it in order,
   const first = await request(gateway, { theme: "dark" });
   expect([first.status, await first.json()]).toEqual([200, expect.objectContaining({ preferences: { theme: "dark" } })]);
   expect(await childrenOf(dataDir)).toHaveLength(1);
-  const began = performance.now();
   expect(await gateway.end("SIGTERM")).toBe(0);
-  expect(performance.now() - began).toBeLessThan(8000);
+  expect(gateway.output.join("\n")).not.toContain("shutdown timed out");
   expect(await childrenOf(dataDir)).toEqual([]);
   await gateway.restart();
   expect(await preferences(gateway)).toEqual({ theme: "dark" });

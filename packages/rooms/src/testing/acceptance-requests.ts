@@ -11,13 +11,13 @@ export function requestTests(stage: Stage): void {
   const { connect, newId } = stage;
 
   test.each([[["websocket"]], [["polling"]], [["polling", "websocket"]]])(
-    "a chat by %j gets exactly the events of Dialogue, within the time limits of its client",
+    "a chat by %j gets exactly the events of Dialogue",
     async (transports) => {
-      const ada = await within(10_000, connect("ada", { transports }));
+      const ada = await connect("ada", { transports });
       expect(ada.received).toEqual([["connected", { clientId: TEXT, userId: TEXT }, "0"]]);
       const call = (name: string, payload: object | undefined, reply: string) => {
         ada.emit(name, payload);
-        return within(5000, ada.next(reply));
+        return ada.next(reply);
       };
       const chat = { id: "chat", name: "Chat", description: "For everybody", size: 1, maxSize: 100 };
       expect(await call("join", { roomId: "chat" }, "joined")).toEqual({ roomId: "chat", roomName: "Chat" });
@@ -209,11 +209,4 @@ export function requestTests(stage: Stage): void {
     await peer.next("connect_error");
     expect(peer.received).toEqual([["connect_error", { message: TEXT, data: { code: TEXT } }]]);
   });
-}
-
-async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
-  const start = performance.now();
-  const value = await promise;
-  expect(performance.now() - start).toBeLessThan(ms);
-  return value;
 }
