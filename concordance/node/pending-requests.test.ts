@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { PendingRequests } from "./pending-requests.ts";
 
 const waiting = (ms: number) => new PendingRequests<string>(ms, () => new Error("late"));
@@ -25,18 +25,20 @@ test("all current requests can be resolved at once; later ones are not affected"
 });
 
 test("requests time out in order, each after its own time", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
   const all = waiting(30);
   const over: string[] = [];
-  const early = all.add("early").catch(({ message }: Error) => over.push(`early ${message}`));
-  const began = performance.now();
-  await new Promise<void>((resolve) => setTimeout(resolve, 15));
-  const later = all.add("later").catch(({ message }: Error) => over.push(`later ${message}`));
-  await early;
+  const add = (id: string) => void all.add(id).catch(({ message }: Error) => over.push(`${id} ${message}`));
+  add("early");
+  await vi.advanceTimersByTimeAsync(15);
+  add("later");
+  await vi.advanceTimersByTimeAsync(14);
+  expect(over).toEqual([]);
+  await vi.advanceTimersByTimeAsync(15);
   expect(over).toEqual(["early late"]);
-  expect(all.has("later")).toBe(true);
-  await later;
+  await vi.advanceTimersByTimeAsync(1);
   expect(over).toEqual(["early late", "later late"]);
-  expect(performance.now() - began).toBeGreaterThan(44);
 });
 
 test("onSettled is called once, however the request ends", async () => {

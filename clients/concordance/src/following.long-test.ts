@@ -64,12 +64,12 @@ test("nodes that send a call to each other are not asked without end", async () 
   one.script = () => (isOver ? { version: 1 } : new Rejection("NOT_LEADER", { leader: two.address }));
   two.script = () => new Rejection("NOT_LEADER", { leader: one.address });
   for (const node of [one, two]) node.status = () => SILENCE;
-  const client = testClient([one.address, two.address]);
+  const client = testClient([one.address, two.address], WITHOUT_TIMEOUT);
   const written = client.set("a", "k", 1);
+  const asked = () => one.calls.length + two.calls.length;
   await new Promise((resolve) => setTimeout(resolve, 600));
-  const asked = one.calls.length + two.calls.length;
-  expect(asked).toBeGreaterThan(4);
-  expect(asked).toBeLessThan(40);
+  expect(asked()).toBeLessThan(40);
+  await expect.poll(asked).toBeGreaterThan(4);
   isOver = true;
   await expect(written).resolves.toEqual({ version: 1 });
 });

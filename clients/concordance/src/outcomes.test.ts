@@ -135,8 +135,11 @@ test.each(["INVALID_REQUEST", "TOO_LARGE", "READ_ONLY", "UNKNOWN_MEMBER", "LAST_
 );
 
 test("what was not answered in time is unknown if it may have been done, and nothing happened else", async () => {
-  const node = await ScriptedNode.start();
+  const node = await ScriptedNode.start({ script: () => ({ version: 1 }) });
   const client = testClient([node.address], { timeoutMs: 200 });
+  // Connecting may take longer than the timeout.
+  await expect.poll(() => client.set("a", "k", 0)).toEqual({ version: 1 });
+  node.script = () => SILENCE;
   const [write, read] = await Promise.all(
     [client.set("a", "k", 1), client.get("a", "k")].map((call) => call.catch((error: Error) => error)),
   );

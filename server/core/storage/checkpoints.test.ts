@@ -20,6 +20,8 @@ onLinux("changes take effect, and say so, while their write-ahead log cannot be 
   for (let index = 0; index < 17; index++) await add(`first-${index}`);
   // The database has 17 MB then. Its log, which is empty, may still grow.
   await expect.poll(async () => (await stat(storage.layout.registry("acme"))).size).toBeGreaterThan(16 * MB);
+  // A write beyond the limit raises this signal, which must not end the process.
+  process.on("SIGXFSZ", () => undefined);
   limitFiles(process.pid, 20 * MB);
   onTestFinished(() => limitFiles(process.pid, "unlimited"));
   for (let index = 0; index < 17; index++) expect(await add(`second-${index}`)).toEqual([1]);

@@ -3,6 +3,7 @@ import { expect, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
@@ -61,7 +62,7 @@ test("in dev mode a client hears welcome, connected and authenticated, in that o
 });
 
 test("in dev mode any token is answered with the same identity", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const reply = await client.request({ type: "authenticate", token: "whatever" }, "authenticated");
   expect(reply.identity.userId).toBe("dev-user-001");
@@ -84,7 +85,7 @@ test.each([
   ["a header", { authorization: "Bearer acme~ada" }, ["diminuendo.v1"]],
   ["a subprotocol", {}, ["diminuendo.v1", "bearer.acme~ada"]],
 ])("a token in %s authenticates at the upgrade, and is not echoed", async (_name, headers, protocols) => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const client = TestClient.open(gateway.url, headers, protocols);
   const raw = await upgrade(gateway.url, "/ws", { ...headers, "sec-websocket-protocol": protocols.join(", ") });
   expect(raw.status).toBe(101);
@@ -110,21 +111,21 @@ test("a page is told to offer a name beside its token, as its browser would not 
 });
 
 test("a wrong token at the upgrade is rejected with 401, before any WebSocket is opened", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { status, body } = await upgrade(gateway.url, "/ws", { authorization: "Bearer nonsense" });
   expect(status).toBe(401);
   expect(JSON.parse(body)).toMatchObject({ code: "AUTH_FAILED", status: 401 });
 });
 
 test("a version that nobody speaks is rejected with 400 and the list of versions", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { status, body } = await upgrade(gateway.url, "/ws", { "sec-websocket-protocol": "diminuendo.v7" });
   expect(status).toBe(400);
   expect(JSON.parse(body)).toMatchObject({ code: "PROTOCOL_VERSION_MISMATCH", supportedVersions: [1] });
 });
 
 test("the chosen version is echoed, and none when none was asked for", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const asked = await upgrade(gateway.url, "/ws", { "sec-websocket-protocol": "diminuendo.v3, diminuendo.v1" });
   expect(asked.headers["sec-websocket-protocol"]).toBe("diminuendo.v1");
   const unasked = await upgrade(gateway.url, "/ws", {});
@@ -133,7 +134,7 @@ test("the chosen version is echoed, and none when none was asked for", async () 
 });
 
 test("compression is not spoken, even when it is asked for", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { headers } = await upgrade(gateway.url, "/ws", { "sec-websocket-extensions": "permessage-deflate" });
   expect(headers["sec-websocket-extensions"]).toBeUndefined();
 });
@@ -165,12 +166,12 @@ test.each([
 });
 
 test("in dev mode a page on localhost connects without a token", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   expect((await upgrade(gateway.url, "/ws", { origin: "http://localhost:5173" })).status).toBe(101);
 });
 
 test("there is no WebSocket but at /ws", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   expect((await upgrade(gateway.url, "/", {})).status).toBe(404);
   expect((await upgrade(gateway.url, "/ws/more", {})).status).toBe(404);
   expect((await upgrade(gateway.url, "/ws?client=test", {})).status).toBe(101);
@@ -195,7 +196,7 @@ test("who does not authenticate in time is told so and disconnected, and who doe
 });
 
 test("a connection that belongs to someone cannot be given to someone else", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const client = await gateway.connect("acme~ada");
   expect(await client.refusal({ type: "authenticate", token: "acme~bob" })).toBe("INVALID_STATE");
   expect(await client.refusal({ type: "authenticate", token: "globex~ada" })).toBe("INVALID_STATE");

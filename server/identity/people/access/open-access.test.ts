@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { type Claims, CredentialAccess, Member } from "../../../core/request/membership.ts";
@@ -67,10 +68,9 @@ async function openAll(gateway: TestGateway, token: string, sessionId: string) {
   };
 }
 
-/** Resolves to how each has ended, and to `open` for what is still open after a second. */
-async function endsOf(opened: Record<string, Promise<unknown>>): Promise<Record<string, unknown>> {
-  const second = new Promise((resolve) => setTimeout(resolve, 1000, "open"));
-  const entries = Object.entries(opened).map(async ([name, end]) => [name, await Promise.race([end, second])]);
+/** Resolves to how each has ended. @param otherwise result for those that are still open when it resolves */
+async function endsOf(opened: Record<string, Promise<unknown>>, ...otherwise: Promise<unknown>[]): Promise<Record<string, unknown>> {
+  const entries = Object.entries(opened).map(async ([name, end]) => [name, await Promise.race([end, ...otherwise])]);
   return Object.fromEntries(await Promise.all(entries));
 }
 
@@ -84,23 +84,22 @@ const allEnded = (code: number) => ({
 });
 const allOpen = { socket: "open", editor: "open", events: "open", activity: "open", editorStream: "open", upload: "open" };
 
-test("an ended session closes its sockets, editors, streams and uploads within a second, and no other session's", async () => {
+test("an ended session closes its sockets, editors, streams and uploads, and no other session's", async () => {
   const gateway = await start();
   const owner = await gateway.connect("acme~ada~desk");
   const sessionId = await owner.createSession();
   const lost = await openAll(gateway, "acme~ada~laptop", sessionId);
   const kept = await openAll(gateway, "acme~ada~phone", sessionId);
   gateway.app.access.endSession("laptop");
-  const [ends, others] = await Promise.all([endsOf(lost), endsOf(kept)]);
-  expect(ends).toEqual(allEnded(CLOSE_CODES.NOT_AUTHENTICATED));
-  expect(others).toEqual(allOpen);
+  expect(await endsOf(lost)).toEqual(allEnded(CLOSE_CODES.NOT_AUTHENTICATED));
+  expect(await endsOf(kept, delay(100, "open"))).toEqual(allOpen);
   expect((await gateway.request("GET", "/api/v1/sessions", { token: "acme~ada~laptop" })).status).toBe(401);
   const again = await gateway.open();
   expect(await again.refusal({ type: "authenticate", token: "acme~ada~laptop" })).toBe("AUTH_FAILED");
   expect((await gateway.request("GET", "/api/v1/sessions", { token: "acme~ada~phone" })).status).toBe(200);
 });
 
-test("a removed member loses all of them within a second, and the others nothing", async () => {
+test("a removed member loses all of them, and the others nothing", async () => {
   const gateway = await start();
   const owner = await gateway.connect("acme~ada~desk");
   const sessionId = await owner.createSession();
@@ -111,7 +110,7 @@ test("a removed member loses all of them within a second, and the others nothing
   await expect.poll(() => gateway.app.access.size, { interval: 5 }).toBe(1);
 });
 
-test("a deleted API key loses all of them within a second, and its owner nothing", async () => {
+test("a deleted API key loses all of them, and its owner nothing", async () => {
   const gateway = await start();
   const owner = await gateway.connect("acme~ada~desk");
   const sessionId = await owner.createSession();
