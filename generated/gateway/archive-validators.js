@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes, utf8Bytes } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, utf8Bytes, lowerUuid } from "../runtime/validation.ts";
 export const Archive = validate10;
 const schema11 = {"description":"The JSON in an exported ZIP archive. Each list is an entry with one item per line, such as `projects.jsonl`, unless its description\nnames other entries.","type":"object","properties":{"manifest":{"description":"The entry `manifest.json`.","$ref":"spec://protocol/#/$defs/ArchiveManifest"},"sessions":{"description":"The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}` and `baseline`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSession"}},"events":{"description":"The lines of the entries `sessions/{id}/events.jsonl`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/DurableEvent"}},"projects":{"description":"Projects.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Project"}},"files":{"description":"Uploaded files. Their content is in the entries `files/{hash}`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedFile"}},"skills":{"description":"Skills. Their files are in the entries `skills/{id}.zip`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSkill"}},"automations":{"description":"Automations.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedAutomation"}},"settings":{"description":"Configuration of the tenant, of projects and of sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedSetting"}},"roles":{"description":"Custom roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedRole"}},"rooms":{"description":"Definitions of rooms.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedRoom"}},"roomEvents":{"description":"The lines of the entries `rooms/{id}.jsonl`: the stored events of a room, oldest first.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEvent"}},"members":{"description":"Members of the tenant.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedMember"}},"credentials":{"description":"Credentials, without their values.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedCredential"}}},"required":["manifest"],"$id":"spec://export/Archive"};
 const schema13 = {"description":"List of all other entries of an archive.","type":"object","properties":{"format":{"description":"Identifies an archive of a gateway.","type":"string","const":"diminuendo"},"version":{"description":"Version of the format. A gateway rejects versions that it does not know.","type":"integer","minimum":1,"maximum":2147483647},"entries":{"description":"The entries, in the order of the archive.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchiveEntry"}}},"required":["format","version","entries"]};
@@ -211,11 +211,12 @@ const schema20 = {"description":"Agent type: the name of an entry in the agent c
 const schema21 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema27 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
 const schema28 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const func2 = lowerUuid;
+const func3 = codePoints;
+const func6 = jsonBytes;
 const pattern1 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$");
 const pattern2 = new RegExp("^[a-z0-9][a-z0-9._-]*$");
 const pattern7 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
-const func2 = codePoints;
-const func4 = jsonBytes;
 const schema22 = {"description":"The repository that a session began with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag that was checked out.","$ref":"spec://protocol/#/$defs/GitReference"},"state":{"description":"`cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the\nnext turn tries again.","type":"string","enum":["cloning","ready","failed"]},"progress":{"description":"Progress of cloning in percent.","type":"integer","minimum":0,"maximum":100},"message":{"description":"Reason why cloning has failed.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["owner","name","ref","state"]};
 const schema23 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const schema24 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
@@ -242,7 +243,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 100 && func2(data0) > 100){
+if(data0.length > 100 && func3(data0) > 100){
 validate17.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -276,7 +277,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 100 && func2(data1) > 100){
+if(data1.length > 100 && func3(data1) > 100){
 validate17.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -310,7 +311,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 250 && func2(data2) > 250){
+if(data2.length > 250 && func3(data2) > 250){
 validate17.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
@@ -388,7 +389,7 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(data5.length > 500 && func2(data5) > 500){
+if(data5.length > 500 && func3(data5) > 500){
 validate17.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -631,7 +632,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -642,7 +645,6 @@ return false;
 else {
 validate16.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -657,7 +659,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate16.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -685,7 +687,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 64 && func2(data2) > 64){
+if(data2.length > 64 && func3(data2) > 64){
 validate16.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -717,7 +719,9 @@ if(data.projectId !== undefined){
 let data3 = data.projectId;
 const _errs10 = errors;
 const _errs11 = errors;
-if(errors === _errs11){
+if(typeof data3 === "string"){
+func2(data3, data, "projectId");
+}
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern1.test(data3)){
@@ -730,7 +734,6 @@ validate16.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs10 === errors;
 }
 else {
@@ -740,7 +743,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data4 = data.metadata;
 const _errs13 = errors;
-if((typeof data4 !== "string" || data4.length > 2730) && func4(data4) > 16384){
+if((typeof data4 !== "string" || data4.length > 2730) && func6(data4) > 16384){
 validate16.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -775,7 +778,7 @@ let data6 = data.cwd;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 4096 && func2(data6) > 4096){
+if(data6.length > 4096 && func3(data6) > 4096){
 validate16.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -809,7 +812,7 @@ const _errs21 = errors;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate16.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -836,7 +839,6 @@ let data9 = data.createdAt;
 const _errs24 = errors;
 const _errs25 = errors;
 if(errors === _errs25){
-if(errors === _errs25){
 if(typeof data9 === "string"){
 if(!pattern7.test(data9)){
 validate16.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -846,7 +848,6 @@ return false;
 else {
 validate16.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs24 === errors;
@@ -860,7 +861,6 @@ let data10 = data.updatedAt;
 const _errs27 = errors;
 const _errs28 = errors;
 if(errors === _errs28){
-if(errors === _errs28){
 if(typeof data10 === "string"){
 if(!pattern7.test(data10)){
 validate16.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -870,7 +870,6 @@ return false;
 else {
 validate16.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs27 === errors;
@@ -999,7 +998,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -1010,7 +1011,6 @@ return false;
 else {
 validate23.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -1149,7 +1149,7 @@ let data0 = data.mimeType;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
+if(data0.length > 255 && func3(data0) > 255){
 validate25.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -1255,7 +1255,9 @@ if(data.fileId !== undefined){
 let data6 = data.fileId;
 const _errs15 = errors;
 const _errs16 = errors;
-if(errors === _errs16){
+if(typeof data6 === "string"){
+func2(data6, data, "fileId");
+}
 if(errors === _errs16){
 if(typeof data6 === "string"){
 if(!pattern1.test(data6)){
@@ -1266,7 +1268,6 @@ return false;
 else {
 validate25.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs15 === errors;
@@ -1324,7 +1325,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -1335,7 +1338,6 @@ return false;
 else {
 validate24.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -1392,7 +1394,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -1403,7 +1407,6 @@ return false;
 else {
 validate24.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -1418,7 +1421,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 64 && func2(data5) > 64){
+if(data5.length > 64 && func3(data5) > 64){
 validate24.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -1458,7 +1461,7 @@ const _errs20 = errors;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate24.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -1599,7 +1602,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -1610,7 +1615,6 @@ return false;
 else {
 validate27.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -1667,7 +1671,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -1678,7 +1684,6 @@ return false;
 else {
 validate27.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -1762,7 +1767,7 @@ let data0 = data.model;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(data0.length > 200 && func2(data0) > 200){
+if(data0.length > 200 && func3(data0) > 200){
 validate31.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -1949,7 +1954,7 @@ let data1 = data.currency;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 16 && func2(data1) > 16){
+if(data1.length > 16 && func3(data1) > 16){
 validate33.errors = [{instancePath:instancePath+"/currency",schemaPath:"#/properties/currency/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16 characters"}];
 return false;
 }
@@ -2201,7 +2206,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -2212,7 +2219,6 @@ return false;
 else {
 validate29.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -2269,7 +2275,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -2280,7 +2288,6 @@ return false;
 else {
 validate29.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -2381,7 +2388,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -2392,7 +2401,6 @@ return false;
 else {
 validate36.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -2449,7 +2457,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -2460,7 +2470,6 @@ return false;
 else {
 validate36.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -2499,7 +2508,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate36.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -2586,7 +2595,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -2597,7 +2608,6 @@ return false;
 else {
 validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -2654,7 +2664,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -2665,7 +2677,6 @@ return false;
 else {
 validate38.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -2697,7 +2708,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 500 && func2(data6) > 500){
+if(data6.length > 500 && func3(data6) > 500){
 validate38.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -2789,7 +2800,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -2800,7 +2813,6 @@ return false;
 else {
 validate40.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -2857,7 +2869,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -2868,7 +2882,6 @@ return false;
 else {
 validate40.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -2895,7 +2908,7 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 255 && func2(data6) > 255){
+if(data6.length > 255 && func3(data6) > 255){
 validate40.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -2967,7 +2980,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -2978,7 +2993,6 @@ return false;
 else {
 validate41.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3035,7 +3049,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -3046,7 +3062,6 @@ return false;
 else {
 validate41.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -3103,7 +3118,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -3114,7 +3131,6 @@ return false;
 else {
 validate42.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3171,7 +3187,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -3182,7 +3200,6 @@ return false;
 else {
 validate42.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -3252,7 +3269,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -3263,7 +3282,6 @@ return false;
 else {
 validate43.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3320,7 +3338,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -3331,7 +3351,6 @@ return false;
 else {
 validate43.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -3403,7 +3422,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -3414,7 +3435,6 @@ return false;
 else {
 validate44.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3471,7 +3491,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -3482,7 +3504,6 @@ return false;
 else {
 validate44.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -3497,7 +3518,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate44.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -3612,7 +3633,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -3623,7 +3646,6 @@ return false;
 else {
 validate45.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3680,7 +3702,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -3691,7 +3715,6 @@ return false;
 else {
 validate45.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -3706,7 +3729,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate45.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -3791,7 +3814,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -3802,7 +3827,6 @@ return false;
 else {
 validate46.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3859,7 +3883,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -3870,7 +3896,6 @@ return false;
 else {
 validate46.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -3885,7 +3910,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate46.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -4339,7 +4364,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -4350,7 +4377,6 @@ return false;
 else {
 validate47.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -4407,7 +4433,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -4418,7 +4446,6 @@ return false;
 else {
 validate47.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -4433,7 +4460,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate47.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -4661,7 +4688,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -4672,7 +4701,6 @@ return false;
 else {
 validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -4729,7 +4757,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -4740,7 +4770,6 @@ return false;
 else {
 validate53.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -4755,7 +4784,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate53.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -4880,7 +4909,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -4891,7 +4922,6 @@ return false;
 else {
 validate55.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -4948,7 +4978,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -4959,7 +4991,6 @@ return false;
 else {
 validate55.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -4974,7 +5005,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate55.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -5059,7 +5090,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 128 && func2(data0) > 128){
+if(data0.length > 128 && func3(data0) > 128){
 validate57.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -5150,7 +5181,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -5161,7 +5194,6 @@ return false;
 else {
 validate56.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -5218,7 +5250,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -5229,7 +5263,6 @@ return false;
 else {
 validate56.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -5244,7 +5277,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate56.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -5363,7 +5396,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 128 && func2(data0) > 128){
+if(data0.length > 128 && func3(data0) > 128){
 validate61.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -5459,7 +5492,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -5470,7 +5505,6 @@ return false;
 else {
 validate59.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -5527,7 +5561,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -5538,7 +5574,6 @@ return false;
 else {
 validate59.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -5553,7 +5588,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate59.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -5581,7 +5616,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 256 && func2(data6) > 256){
+if(data6.length > 256 && func3(data6) > 256){
 validate59.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -5836,7 +5871,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -5847,7 +5884,6 @@ return false;
 else {
 validate63.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -5904,7 +5940,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -5915,7 +5953,6 @@ return false;
 else {
 validate63.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -5930,7 +5967,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate63.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -5987,7 +6024,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate63.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -6061,7 +6098,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -6072,7 +6111,6 @@ return false;
 else {
 validate64.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -6129,7 +6167,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -6140,7 +6180,6 @@ return false;
 else {
 validate64.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -6155,7 +6194,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate64.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -6183,7 +6222,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 128 && func2(data6) > 128){
+if(data6.length > 128 && func3(data6) > 128){
 validate64.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -6223,7 +6262,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate64.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -6297,7 +6336,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -6308,7 +6349,6 @@ return false;
 else {
 validate65.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -6365,7 +6405,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -6376,7 +6418,6 @@ return false;
 else {
 validate65.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -6403,7 +6444,7 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 256 && func2(data6) > 256){
+if(data6.length > 256 && func3(data6) > 256){
 validate65.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -6506,7 +6547,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -6517,7 +6560,6 @@ return false;
 else {
 validate66.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -6574,7 +6616,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -6585,7 +6629,6 @@ return false;
 else {
 validate66.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -6612,7 +6655,7 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 256 && func2(data6) > 256){
+if(data6.length > 256 && func3(data6) > 256){
 validate66.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -6711,7 +6754,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -6722,7 +6767,6 @@ return false;
 else {
 validate67.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -6779,7 +6823,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -6790,7 +6836,6 @@ return false;
 else {
 validate67.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -6873,7 +6918,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -6884,7 +6931,6 @@ return false;
 else {
 validate68.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -6941,7 +6987,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -6952,7 +7000,6 @@ return false;
 else {
 validate68.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -7035,7 +7082,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -7046,7 +7095,6 @@ return false;
 else {
 validate69.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -7103,7 +7151,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -7114,7 +7164,6 @@ return false;
 else {
 validate69.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -7198,7 +7247,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -7209,7 +7260,6 @@ return false;
 else {
 validate70.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -7266,7 +7316,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -7277,7 +7329,6 @@ return false;
 else {
 validate70.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -7426,7 +7477,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -7437,7 +7490,6 @@ return false;
 else {
 validate71.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -7514,7 +7566,7 @@ let data6 = data5.name;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
-if(data6.length > 200 && func2(data6) > 200){
+if(data6.length > 200 && func3(data6) > 200){
 validate71.errors = [{instancePath:instancePath+"/commands/" + i0+"/name",schemaPath:"spec://protocol/#/$defs/AgentCommand/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -7650,7 +7702,7 @@ let data3 = data2.modeId;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(data3.length > 256 && func2(data3) > 256){
+if(data3.length > 256 && func3(data3) > 256){
 validate73.errors = [{instancePath:instancePath+"/available/" + i0+"/modeId",schemaPath:"spec://protocol/#/$defs/SessionMode/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -7751,7 +7803,7 @@ let data0 = data.optionId;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(data0.length > 256 && func2(data0) > 256){
+if(data0.length > 256 && func3(data0) > 256){
 validate75.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -8030,7 +8082,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -8041,7 +8095,6 @@ return false;
 else {
 validate72.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -8186,7 +8239,7 @@ const _errs20 = errors;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate72.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -8258,7 +8311,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -8269,7 +8324,6 @@ return false;
 else {
 validate77.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -8326,7 +8380,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -8337,7 +8393,6 @@ return false;
 else {
 validate77.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -8651,7 +8706,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -8662,7 +8719,6 @@ return false;
 else {
 validate80.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -8719,7 +8775,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -8730,7 +8788,6 @@ return false;
 else {
 validate80.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -8745,7 +8802,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 4096 && func2(data5) > 4096){
+if(data5.length > 4096 && func3(data5) > 4096){
 validate80.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -8928,7 +8985,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -8939,7 +8998,6 @@ return false;
 else {
 validate83.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -8996,7 +9054,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -9007,7 +9067,6 @@ return false;
 else {
 validate83.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -9044,7 +9103,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 500 && func2(data6) > 500){
+if(data6.length > 500 && func3(data6) > 500){
 validate83.errors = [{instancePath:instancePath+"/output",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -9095,7 +9154,9 @@ if(data.turnId !== undefined){
 let data0 = data.turnId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "turnId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -9106,7 +9167,6 @@ return false;
 else {
 validate85.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -9121,7 +9181,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 100000 && func2(data1) > 100000){
+if(data1.length > 100000 && func3(data1) > 100000){
 validate85.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
@@ -9187,7 +9247,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -9198,7 +9260,6 @@ return false;
 else {
 validate84.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -9262,7 +9323,9 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 const _errs14 = errors;
 const _errs15 = errors;
-if(errors === _errs15){
+if(typeof data5 === "string"){
+func2(data5, data4, i0);
+}
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern1.test(data5)){
@@ -9273,7 +9336,6 @@ return false;
 else {
 validate84.errors = [{instancePath:instancePath+"/order/" + i0,schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid4 = _errs14 === errors;
@@ -9309,7 +9371,9 @@ if(data.withdrawn !== undefined){
 let data7 = data.withdrawn;
 const _errs18 = errors;
 const _errs19 = errors;
-if(errors === _errs19){
+if(typeof data7 === "string"){
+func2(data7, data, "withdrawn");
+}
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(!pattern1.test(data7)){
@@ -9320,7 +9384,6 @@ return false;
 else {
 validate84.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs18 === errors;
@@ -9335,7 +9398,7 @@ const _errs21 = errors;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate84.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -9409,7 +9472,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -9420,7 +9485,6 @@ return false;
 else {
 validate87.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -9477,7 +9541,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -9488,7 +9554,6 @@ return false;
 else {
 validate87.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -9740,7 +9805,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -9751,7 +9818,6 @@ return false;
 else {
 validate88.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -9808,7 +9874,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -9819,7 +9887,6 @@ return false;
 else {
 validate88.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -9895,7 +9962,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(data8.length > 500 && func2(data8) > 500){
+if(data8.length > 500 && func3(data8) > 500){
 validate88.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -9963,7 +10030,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -9974,7 +10043,6 @@ return false;
 else {
 validate89.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10033,7 +10101,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 4096 && func2(data4) > 4096){
+if(data4.length > 4096 && func3(data4) > 4096){
 validate89.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -10150,7 +10218,7 @@ const _errs27 = errors;
 const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data10 === "string"){
-if(data10.length > 255 && func2(data10) > 255){
+if(data10.length > 255 && func3(data10) > 255){
 validate89.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -10226,7 +10294,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -10237,7 +10307,6 @@ return false;
 else {
 validate91.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10294,7 +10363,9 @@ if(data.fromTurnId !== undefined){
 let data4 = data.fromTurnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "fromTurnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -10305,7 +10376,6 @@ return false;
 else {
 validate91.errors = [{instancePath:instancePath+"/fromTurnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -10370,7 +10440,7 @@ const _errs22 = errors;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data8 === "string"){
-if(data8.length > 4096 && func2(data8) > 4096){
+if(data8.length > 4096 && func3(data8) > 4096){
 validate91.errors = [{instancePath:instancePath+"/pathsLeft/" + i0,schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -10403,7 +10473,7 @@ const _errs25 = errors;
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data9 === "string"){
-if(data9.length > 255 && func2(data9) > 255){
+if(data9.length > 255 && func3(data9) > 255){
 validate91.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -10728,7 +10798,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 100 && func2(data0) > 100){
+if(data0.length > 100 && func3(data0) > 100){
 validate130.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -10762,7 +10832,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 100 && func2(data1) > 100){
+if(data1.length > 100 && func3(data1) > 100){
 validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -10796,7 +10866,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 250 && func2(data2) > 250){
+if(data2.length > 250 && func3(data2) > 250){
 validate130.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
@@ -10852,7 +10922,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -10863,7 +10935,6 @@ return false;
 else {
 validate129.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -10878,7 +10949,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate129.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -10905,7 +10976,7 @@ let data2 = data.description;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 2000 && func2(data2) > 2000){
+if(data2.length > 2000 && func3(data2) > 2000){
 validate129.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -10944,7 +11015,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 64 && func2(data4) > 64){
+if(data4.length > 64 && func3(data4) > 64){
 validate129.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -10989,7 +11060,6 @@ let data6 = data.createdAt;
 const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
-if(errors === _errs17){
 if(typeof data6 === "string"){
 if(!pattern7.test(data6)){
 validate129.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -10999,7 +11069,6 @@ return false;
 else {
 validate129.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs16 === errors;
@@ -11014,7 +11083,7 @@ const _errs19 = errors;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate129.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -11041,7 +11110,6 @@ let data8 = data.updatedAt;
 const _errs22 = errors;
 const _errs23 = errors;
 if(errors === _errs23){
-if(errors === _errs23){
 if(typeof data8 === "string"){
 if(!pattern7.test(data8)){
 validate129.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -11051,7 +11119,6 @@ return false;
 else {
 validate129.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs22 === errors;
@@ -11095,7 +11162,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -11106,7 +11175,6 @@ return false;
 else {
 validate133.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -11120,7 +11188,7 @@ let data1 = data.name;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 255 && func2(data1) > 255){
+if(data1.length > 255 && func3(data1) > 255){
 validate133.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -11147,7 +11215,7 @@ let data2 = data.mimeType;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(data2.length > 127 && func2(data2) > 127){
+if(data2.length > 127 && func3(data2) > 127){
 validate133.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -11191,7 +11259,7 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(data4.length > 255 && func2(data4) > 255){
+if(data4.length > 255 && func3(data4) > 255){
 validate133.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -11218,7 +11286,6 @@ let data5 = data.createdAt;
 const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern7.test(data5)){
 validate133.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -11228,7 +11295,6 @@ return false;
 else {
 validate133.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs14 === errors;
@@ -11270,7 +11336,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -11281,7 +11349,6 @@ return false;
 else {
 validate135.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -11320,7 +11387,7 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 255 && func2(data3) > 255){
+if(data3.length > 255 && func3(data3) > 255){
 validate135.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -11489,7 +11556,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(data3.length > 64 && func2(data3) > 64){
+if(data3.length > 64 && func3(data3) > 64){
 validate141.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11523,7 +11590,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
-if(data4.length > 100000 && func2(data4) > 100000){
+if(data4.length > 100000 && func3(data4) > 100000){
 validate141.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
@@ -11655,7 +11722,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(data3.length > 100000 && func2(data3) > 100000){
+if(data3.length > 100000 && func3(data3) > 100000){
 validate144.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
@@ -11855,7 +11922,7 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate152.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -11883,7 +11950,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 64 && func2(data2) > 64){
+if(data2.length > 64 && func3(data2) > 64){
 validate152.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -12031,7 +12098,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 64 && func2(data4) > 64){
+if(data4.length > 64 && func3(data4) > 64){
 validate154.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -12263,7 +12330,7 @@ let data0 = data.field;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(data0.length > 200 && func2(data0) > 200){
+if(data0.length > 200 && func3(data0) > 200){
 validate158.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -12308,7 +12375,7 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(data2.length > 200 && func2(data2) > 200){
+if(data2.length > 200 && func3(data2) > 200){
 validate158.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -12582,7 +12649,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 200 && func2(data0) > 200){
+if(data0.length > 200 && func3(data0) > 200){
 validate138.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -12610,7 +12677,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
+if(data1.length > 64 && func3(data1) > 64){
 validate138.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -12642,7 +12709,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
@@ -12653,7 +12722,6 @@ return false;
 else {
 validate138.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -12668,7 +12736,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 100000 && func2(data3) > 100000){
+if(data3.length > 100000 && func3(data3) > 100000){
 validate138.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
@@ -12727,7 +12795,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 2000 && func2(data7) > 2000){
+if(data7.length > 2000 && func3(data7) > 2000){
 validate138.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -12873,7 +12941,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -12884,7 +12954,6 @@ return false;
 else {
 validate137.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -12926,7 +12995,9 @@ if(data.sessionId !== undefined){
 let data3 = data.sessionId;
 const _errs8 = errors;
 const _errs9 = errors;
-if(errors === _errs9){
+if(typeof data3 === "string"){
+func2(data3, data, "sessionId");
+}
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(!pattern1.test(data3)){
@@ -12937,7 +13008,6 @@ return false;
 else {
 validate137.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs8 === errors;
@@ -12952,7 +13022,7 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(data4.length > 255 && func2(data4) > 255){
+if(data4.length > 255 && func3(data4) > 255){
 validate137.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -12979,7 +13049,6 @@ let data5 = data.createdAt;
 const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern7.test(data5)){
 validate137.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -12989,7 +13058,6 @@ return false;
 else {
 validate137.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs14 === errors;
@@ -13016,8 +13084,8 @@ return errors === 0;
 const schema374 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"]};
 const schema375 = {"description":"UUID in its text form with hyphens.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema376 = {"description":"Key of an entry within its scope: 1 to 512 bytes of UTF-8 without control characters or unpaired surrogates, but not `.` or\n`..`. The keys `project` in the scope `project` and `device` in the scope `device` can be written only over REST.","type":"string","minLength":1,"maxLength":512,"pattern":"^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$","x-pattern-message":"must not be '.' or '..', or contain control characters or unpaired surrogates","x-max-bytes":512};
+const func155 = utf8Bytes;
 const pattern122 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$");
-const func75 = utf8Bytes;
 
 function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13051,7 +13119,9 @@ if(data.id !== undefined){
 let data1 = data.id;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "id");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -13062,7 +13132,6 @@ return false;
 else {
 validate168.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -13077,7 +13146,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 512 && func2(data2) > 512){
+if(data2.length > 512 && func3(data2) > 512){
 validate168.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -13087,7 +13156,7 @@ validate168.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://proto
 return false;
 }
 else {
-if(data2.length > 170 && func75(data2) > 512){
+if(data2.length > 170 && func155(data2) > 512){
 validate168.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -13171,7 +13240,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate170.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13203,7 +13272,7 @@ let data1 = data.description;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 2000 && func2(data1) > 2000){
+if(data1.length > 2000 && func3(data1) > 2000){
 validate170.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -13296,7 +13365,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
+if(data0.length > 255 && func3(data0) > 255){
 validate173.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -13350,7 +13419,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate175.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13409,7 +13478,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate178.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13443,7 +13512,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 2000 && func2(data1) > 2000){
+if(data1.length > 2000 && func3(data1) > 2000){
 validate178.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -13462,7 +13531,7 @@ if(valid0){
 if(data.schema !== undefined){
 let data2 = data.schema;
 const _errs7 = errors;
-if((typeof data2 !== "string" || data2.length > 2730) && func4(data2) > 16384){
+if((typeof data2 !== "string" || data2.length > 2730) && func6(data2) > 16384){
 validate178.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -13614,7 +13683,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate182.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13665,7 +13734,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 64 && func2(data2) > 64){
+if(data2.length > 64 && func3(data2) > 64){
 validate182.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13712,7 +13781,7 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(data3.length > 64 && func2(data3) > 64){
+if(data3.length > 64 && func3(data3) > 64){
 validate182.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13745,7 +13814,7 @@ let data4 = data.instructions;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(data4.length > 10000 && func2(data4) > 10000){
+if(data4.length > 10000 && func3(data4) > 10000){
 validate182.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
@@ -13827,7 +13896,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate172.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -13861,7 +13930,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate172.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -13889,7 +13958,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 2000 && func2(data2) > 2000){
+if(data2.length > 2000 && func3(data2) > 2000){
 validate172.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -14032,7 +14101,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data10 === "string"){
-if(data10.length > 255 && func2(data10) > 255){
+if(data10.length > 255 && func3(data10) > 255){
 validate172.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -14114,7 +14183,7 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 261 && func2(data1) > 261){
+if(data1.length > 261 && func3(data1) > 261){
 validate186.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
@@ -14192,7 +14261,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 64 && func2(data4) > 64){
+if(data4.length > 64 && func3(data4) > 64){
 validate186.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -14226,7 +14295,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 255 && func2(data5) > 255){
+if(data5.length > 255 && func3(data5) > 255){
 validate186.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -14271,7 +14340,7 @@ const _errs21 = errors;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data7 === "string"){
-if(data7.length > 64 && func2(data7) > 64){
+if(data7.length > 64 && func3(data7) > 64){
 validate186.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -14335,7 +14404,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
+if(data0.length > 255 && func3(data0) > 255){
 validate188.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -14362,7 +14431,7 @@ let data1 = data.email;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 320 && func2(data1) > 320){
+if(data1.length > 320 && func3(data1) > 320){
 validate188.errors = [{instancePath:instancePath+"/email",schemaPath:"#/properties/email/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
 return false;
 }
@@ -14384,7 +14453,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 64 && func2(data2) > 64){
+if(data2.length > 64 && func3(data2) > 64){
 validate188.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -14444,7 +14513,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 100 && func2(data0) > 100){
+if(data0.length > 100 && func3(data0) > 100){
 validate190.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -15104,7 +15173,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 100 && func2(data0) > 100){
+if(data0.length > 100 && func3(data0) > 100){
 validate196.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -15138,7 +15207,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 100 && func2(data1) > 100){
+if(data1.length > 100 && func3(data1) > 100){
 validate196.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -15172,7 +15241,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 250 && func2(data2) > 250){
+if(data2.length > 250 && func3(data2) > 250){
 validate196.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
@@ -15250,7 +15319,7 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(data5.length > 500 && func2(data5) > 500){
+if(data5.length > 500 && func3(data5) > 500){
 validate196.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -15492,7 +15561,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -15503,7 +15574,6 @@ return false;
 else {
 validate195.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -15518,7 +15588,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate195.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -15546,7 +15616,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 64 && func2(data2) > 64){
+if(data2.length > 64 && func3(data2) > 64){
 validate195.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -15578,7 +15648,9 @@ if(data.projectId !== undefined){
 let data3 = data.projectId;
 const _errs10 = errors;
 const _errs11 = errors;
-if(errors === _errs11){
+if(typeof data3 === "string"){
+func2(data3, data, "projectId");
+}
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern1.test(data3)){
@@ -15591,7 +15663,6 @@ validate195.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec:/
 return false;
 }
 }
-}
 var valid0 = _errs10 === errors;
 }
 else {
@@ -15601,7 +15672,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data4 = data.metadata;
 const _errs13 = errors;
-if((typeof data4 !== "string" || data4.length > 2730) && func4(data4) > 16384){
+if((typeof data4 !== "string" || data4.length > 2730) && func6(data4) > 16384){
 validate195.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -15636,7 +15707,7 @@ let data6 = data.cwd;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 4096 && func2(data6) > 4096){
+if(data6.length > 4096 && func3(data6) > 4096){
 validate195.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -15670,7 +15741,7 @@ const _errs21 = errors;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate195.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -15697,7 +15768,6 @@ let data9 = data.createdAt;
 const _errs24 = errors;
 const _errs25 = errors;
 if(errors === _errs25){
-if(errors === _errs25){
 if(typeof data9 === "string"){
 if(!pattern7.test(data9)){
 validate195.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -15707,7 +15777,6 @@ return false;
 else {
 validate195.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs24 === errors;
@@ -15721,7 +15790,6 @@ let data10 = data.updatedAt;
 const _errs27 = errors;
 const _errs28 = errors;
 if(errors === _errs28){
-if(errors === _errs28){
 if(typeof data10 === "string"){
 if(!pattern7.test(data10)){
 validate195.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -15731,7 +15799,6 @@ return false;
 else {
 validate195.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs27 === errors;
@@ -15857,7 +15924,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -15868,7 +15937,6 @@ return false;
 else {
 validate201.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -16016,7 +16084,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -16027,7 +16097,6 @@ return false;
 else {
 validate202.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -16084,7 +16153,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -16095,7 +16166,6 @@ return false;
 else {
 validate202.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -16110,7 +16180,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 64 && func2(data5) > 64){
+if(data5.length > 64 && func3(data5) > 64){
 validate202.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -16150,7 +16220,7 @@ const _errs20 = errors;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate202.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -16290,7 +16360,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -16301,7 +16373,6 @@ return false;
 else {
 validate204.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -16358,7 +16429,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -16369,7 +16442,6 @@ return false;
 else {
 validate204.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -16464,7 +16536,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -16475,7 +16549,6 @@ return false;
 else {
 validate206.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -16532,7 +16605,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -16543,7 +16618,6 @@ return false;
 else {
 validate206.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -16643,7 +16717,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -16654,7 +16730,6 @@ return false;
 else {
 validate208.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -16711,7 +16786,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -16722,7 +16799,6 @@ return false;
 else {
 validate208.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -16761,7 +16837,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate208.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -16846,7 +16922,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -16857,7 +16935,6 @@ return false;
 else {
 validate210.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -16914,7 +16991,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -16925,7 +17004,6 @@ return false;
 else {
 validate210.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -16957,7 +17035,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 500 && func2(data6) > 500){
+if(data6.length > 500 && func3(data6) > 500){
 validate210.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -17048,7 +17126,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -17059,7 +17139,6 @@ return false;
 else {
 validate212.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -17116,7 +17195,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -17127,7 +17208,6 @@ return false;
 else {
 validate212.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -17154,7 +17234,7 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 255 && func2(data6) > 255){
+if(data6.length > 255 && func3(data6) > 255){
 validate212.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -17225,7 +17305,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -17236,7 +17318,6 @@ return false;
 else {
 validate213.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -17293,7 +17374,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -17304,7 +17387,6 @@ return false;
 else {
 validate213.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -17360,7 +17442,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -17371,7 +17455,6 @@ return false;
 else {
 validate214.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -17428,7 +17511,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -17439,7 +17524,6 @@ return false;
 else {
 validate214.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -17508,7 +17592,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -17519,7 +17605,6 @@ return false;
 else {
 validate215.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -17576,7 +17661,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -17587,7 +17674,6 @@ return false;
 else {
 validate215.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -17656,7 +17742,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -17667,7 +17755,6 @@ return false;
 else {
 validate216.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -17724,7 +17811,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -17735,7 +17824,6 @@ return false;
 else {
 validate216.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -17750,7 +17838,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate216.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -17864,7 +17952,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -17875,7 +17965,6 @@ return false;
 else {
 validate217.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -17932,7 +18021,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -17943,7 +18034,6 @@ return false;
 else {
 validate217.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -17958,7 +18048,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate217.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -18041,7 +18131,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -18052,7 +18144,6 @@ return false;
 else {
 validate218.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -18109,7 +18200,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -18120,7 +18213,6 @@ return false;
 else {
 validate218.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -18135,7 +18227,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate218.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -18295,7 +18387,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -18306,7 +18400,6 @@ return false;
 else {
 validate219.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -18363,7 +18456,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -18374,7 +18469,6 @@ return false;
 else {
 validate219.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -18389,7 +18483,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate219.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -18616,7 +18710,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -18627,7 +18723,6 @@ return false;
 else {
 validate221.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -18684,7 +18779,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -18695,7 +18792,6 @@ return false;
 else {
 validate221.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -18710,7 +18806,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate221.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -18834,7 +18930,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -18845,7 +18943,6 @@ return false;
 else {
 validate223.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -18902,7 +18999,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -18913,7 +19012,6 @@ return false;
 else {
 validate223.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -18928,7 +19026,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 256 && func2(data5) > 256){
+if(data5.length > 256 && func3(data5) > 256){
 validate223.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -19024,7 +19122,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -19035,7 +19135,6 @@ return false;
 else {
 validate224.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -19092,7 +19191,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -19103,7 +19204,6 @@ return false;
 else {
 validate224.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -19118,7 +19218,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate224.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -19250,7 +19350,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -19261,7 +19363,6 @@ return false;
 else {
 validate226.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -19318,7 +19419,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -19329,7 +19432,6 @@ return false;
 else {
 validate226.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -19344,7 +19446,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate226.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -19372,7 +19474,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 256 && func2(data6) > 256){
+if(data6.length > 256 && func3(data6) > 256){
 validate226.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -19626,7 +19728,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -19637,7 +19741,6 @@ return false;
 else {
 validate229.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -19694,7 +19797,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -19705,7 +19810,6 @@ return false;
 else {
 validate229.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -19720,7 +19824,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate229.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -19777,7 +19881,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate229.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -19850,7 +19954,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -19861,7 +19967,6 @@ return false;
 else {
 validate230.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -19918,7 +20023,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -19929,7 +20036,6 @@ return false;
 else {
 validate230.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -19944,7 +20050,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
+if(data5.length > 128 && func3(data5) > 128){
 validate230.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -19972,7 +20078,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 128 && func2(data6) > 128){
+if(data6.length > 128 && func3(data6) > 128){
 validate230.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -20012,7 +20118,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate230.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -20085,7 +20191,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -20096,7 +20204,6 @@ return false;
 else {
 validate231.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -20153,7 +20260,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -20164,7 +20273,6 @@ return false;
 else {
 validate231.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -20191,7 +20299,7 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 256 && func2(data6) > 256){
+if(data6.length > 256 && func3(data6) > 256){
 validate231.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -20293,7 +20401,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -20304,7 +20414,6 @@ return false;
 else {
 validate232.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -20361,7 +20470,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -20372,7 +20483,6 @@ return false;
 else {
 validate232.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -20399,7 +20509,7 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 256 && func2(data6) > 256){
+if(data6.length > 256 && func3(data6) > 256){
 validate232.errors = [{instancePath:instancePath+"/toolCallId",schemaPath:"spec://protocol/#/$defs/ToolCallId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
@@ -20497,7 +20607,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -20508,7 +20620,6 @@ return false;
 else {
 validate233.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -20565,7 +20676,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -20576,7 +20689,6 @@ return false;
 else {
 validate233.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -20658,7 +20770,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -20669,7 +20783,6 @@ return false;
 else {
 validate234.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -20726,7 +20839,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -20737,7 +20852,6 @@ return false;
 else {
 validate234.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -20819,7 +20933,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -20830,7 +20946,6 @@ return false;
 else {
 validate235.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -20887,7 +21002,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -20898,7 +21015,6 @@ return false;
 else {
 validate235.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -20980,7 +21096,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -20991,7 +21109,6 @@ return false;
 else {
 validate236.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -21048,7 +21165,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -21059,7 +21178,6 @@ return false;
 else {
 validate236.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -21206,7 +21324,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -21217,7 +21337,6 @@ return false;
 else {
 validate237.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -21294,7 +21413,7 @@ let data6 = data5.name;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
-if(data6.length > 200 && func2(data6) > 200){
+if(data6.length > 200 && func3(data6) > 200){
 validate237.errors = [{instancePath:instancePath+"/commands/" + i0+"/name",schemaPath:"spec://protocol/#/$defs/AgentCommand/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -21412,7 +21531,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -21423,7 +21544,6 @@ return false;
 else {
 validate238.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -21568,7 +21688,7 @@ const _errs20 = errors;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate238.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -21639,7 +21759,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -21650,7 +21772,6 @@ return false;
 else {
 validate241.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -21707,7 +21828,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -21718,7 +21841,6 @@ return false;
 else {
 validate241.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -21962,7 +22084,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -21973,7 +22097,6 @@ return false;
 else {
 validate244.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -22030,7 +22153,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -22041,7 +22166,6 @@ return false;
 else {
 validate244.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -22056,7 +22180,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 4096 && func2(data5) > 4096){
+if(data5.length > 4096 && func3(data5) > 4096){
 validate244.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -22238,7 +22362,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -22249,7 +22375,6 @@ return false;
 else {
 validate246.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -22306,7 +22431,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -22317,7 +22444,6 @@ return false;
 else {
 validate246.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -22354,7 +22480,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
-if(data6.length > 500 && func2(data6) > 500){
+if(data6.length > 500 && func3(data6) > 500){
 validate246.errors = [{instancePath:instancePath+"/output",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -22419,7 +22545,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -22430,7 +22558,6 @@ return false;
 else {
 validate247.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -22494,7 +22621,9 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 const _errs14 = errors;
 const _errs15 = errors;
-if(errors === _errs15){
+if(typeof data5 === "string"){
+func2(data5, data4, i0);
+}
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern1.test(data5)){
@@ -22505,7 +22634,6 @@ return false;
 else {
 validate247.errors = [{instancePath:instancePath+"/order/" + i0,schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid4 = _errs14 === errors;
@@ -22541,7 +22669,9 @@ if(data.withdrawn !== undefined){
 let data7 = data.withdrawn;
 const _errs18 = errors;
 const _errs19 = errors;
-if(errors === _errs19){
+if(typeof data7 === "string"){
+func2(data7, data, "withdrawn");
+}
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(!pattern1.test(data7)){
@@ -22552,7 +22682,6 @@ return false;
 else {
 validate247.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs18 === errors;
@@ -22567,7 +22696,7 @@ const _errs21 = errors;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data8 === "string"){
-if(data8.length > 255 && func2(data8) > 255){
+if(data8.length > 255 && func3(data8) > 255){
 validate247.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -22639,7 +22768,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -22650,7 +22781,6 @@ return false;
 else {
 validate249.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -22707,7 +22837,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -22718,7 +22850,6 @@ return false;
 else {
 validate249.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -22969,7 +23100,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -22980,7 +23113,6 @@ return false;
 else {
 validate250.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -23037,7 +23169,9 @@ if(data.turnId !== undefined){
 let data4 = data.turnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "turnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -23048,7 +23182,6 @@ return false;
 else {
 validate250.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -23124,7 +23257,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(data8.length > 500 && func2(data8) > 500){
+if(data8.length > 500 && func3(data8) > 500){
 validate250.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -23191,7 +23324,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -23202,7 +23337,6 @@ return false;
 else {
 validate251.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -23261,7 +23395,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 4096 && func2(data4) > 4096){
+if(data4.length > 4096 && func3(data4) > 4096){
 validate251.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -23378,7 +23512,7 @@ const _errs27 = errors;
 const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data10 === "string"){
-if(data10.length > 255 && func2(data10) > 255){
+if(data10.length > 255 && func3(data10) > 255){
 validate251.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -23453,7 +23587,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -23464,7 +23600,6 @@ return false;
 else {
 validate253.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -23521,7 +23656,9 @@ if(data.fromTurnId !== undefined){
 let data4 = data.fromTurnId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func2(data4, data, "fromTurnId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern1.test(data4)){
@@ -23532,7 +23669,6 @@ return false;
 else {
 validate253.errors = [{instancePath:instancePath+"/fromTurnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -23597,7 +23733,7 @@ const _errs22 = errors;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data8 === "string"){
-if(data8.length > 4096 && func2(data8) > 4096){
+if(data8.length > 4096 && func3(data8) > 4096){
 validate253.errors = [{instancePath:instancePath+"/pathsLeft/" + i0,schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -23630,7 +23766,7 @@ const _errs25 = errors;
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data9 === "string"){
-if(data9.length > 255 && func2(data9) > 255){
+if(data9.length > 255 && func3(data9) > 255){
 validate253.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -23955,7 +24091,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 100 && func2(data0) > 100){
+if(data0.length > 100 && func3(data0) > 100){
 validate291.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -23989,7 +24125,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 100 && func2(data1) > 100){
+if(data1.length > 100 && func3(data1) > 100){
 validate291.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
@@ -24023,7 +24159,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 250 && func2(data2) > 250){
+if(data2.length > 250 && func3(data2) > 250){
 validate291.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
@@ -24080,7 +24216,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -24091,7 +24229,6 @@ return false;
 else {
 validate290.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -24106,7 +24243,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate290.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -24133,7 +24270,7 @@ let data2 = data.description;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 2000 && func2(data2) > 2000){
+if(data2.length > 2000 && func3(data2) > 2000){
 validate290.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -24172,7 +24309,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 64 && func2(data4) > 64){
+if(data4.length > 64 && func3(data4) > 64){
 validate290.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -24217,7 +24354,6 @@ let data6 = data.createdAt;
 const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
-if(errors === _errs17){
 if(typeof data6 === "string"){
 if(!pattern7.test(data6)){
 validate290.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -24227,7 +24363,6 @@ return false;
 else {
 validate290.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs16 === errors;
@@ -24242,7 +24377,7 @@ const _errs19 = errors;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data7 === "string"){
-if(data7.length > 255 && func2(data7) > 255){
+if(data7.length > 255 && func3(data7) > 255){
 validate290.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -24269,7 +24404,6 @@ let data8 = data.updatedAt;
 const _errs22 = errors;
 const _errs23 = errors;
 if(errors === _errs23){
-if(errors === _errs23){
 if(typeof data8 === "string"){
 if(!pattern7.test(data8)){
 validate290.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -24279,7 +24413,6 @@ return false;
 else {
 validate290.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs22 === errors;
@@ -24325,7 +24458,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -24336,7 +24471,6 @@ return false;
 else {
 validate293.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -24350,7 +24484,7 @@ let data1 = data.name;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 255 && func2(data1) > 255){
+if(data1.length > 255 && func3(data1) > 255){
 validate293.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -24377,7 +24511,7 @@ let data2 = data.mimeType;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(data2.length > 127 && func2(data2) > 127){
+if(data2.length > 127 && func3(data2) > 127){
 validate293.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -24421,7 +24555,7 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(data4.length > 255 && func2(data4) > 255){
+if(data4.length > 255 && func3(data4) > 255){
 validate293.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -24448,7 +24582,6 @@ let data5 = data.createdAt;
 const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern7.test(data5)){
 validate293.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -24458,7 +24591,6 @@ return false;
 else {
 validate293.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs14 === errors;
@@ -24501,7 +24633,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -24512,7 +24646,6 @@ return false;
 else {
 validate294.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -24551,7 +24684,7 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 255 && func2(data3) > 255){
+if(data3.length > 255 && func3(data3) > 255){
 validate294.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -24621,7 +24754,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 200 && func2(data0) > 200){
+if(data0.length > 200 && func3(data0) > 200){
 validate296.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -24649,7 +24782,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
+if(data1.length > 64 && func3(data1) > 64){
 validate296.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -24681,7 +24814,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
@@ -24692,7 +24827,6 @@ return false;
 else {
 validate296.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -24707,7 +24841,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 100000 && func2(data3) > 100000){
+if(data3.length > 100000 && func3(data3) > 100000){
 validate296.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
@@ -24766,7 +24900,7 @@ const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 2000 && func2(data7) > 2000){
+if(data7.length > 2000 && func3(data7) > 2000){
 validate296.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -24913,7 +25047,9 @@ if(data.id !== undefined){
 let data0 = data.id;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func2(data0, data, "id");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -24924,7 +25060,6 @@ return false;
 else {
 validate295.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -24966,7 +25101,9 @@ if(data.sessionId !== undefined){
 let data3 = data.sessionId;
 const _errs8 = errors;
 const _errs9 = errors;
-if(errors === _errs9){
+if(typeof data3 === "string"){
+func2(data3, data, "sessionId");
+}
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(!pattern1.test(data3)){
@@ -24977,7 +25114,6 @@ return false;
 else {
 validate295.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs8 === errors;
@@ -24992,7 +25128,7 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(data4.length > 255 && func2(data4) > 255){
+if(data4.length > 255 && func3(data4) > 255){
 validate295.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -25019,7 +25155,6 @@ let data5 = data.createdAt;
 const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern7.test(data5)){
 validate295.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -25029,7 +25164,6 @@ return false;
 else {
 validate295.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs14 === errors;
@@ -25089,7 +25223,9 @@ if(data.id !== undefined){
 let data1 = data.id;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func2(data1, data, "id");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -25100,7 +25236,6 @@ return false;
 else {
 validate300.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -25115,7 +25250,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 512 && func2(data2) > 512){
+if(data2.length > 512 && func3(data2) > 512){
 validate300.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -25125,7 +25260,7 @@ validate300.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://proto
 return false;
 }
 else {
-if(data2.length > 170 && func75(data2) > 512){
+if(data2.length > 170 && func155(data2) > 512){
 validate300.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -25208,7 +25343,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate301.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -25240,7 +25375,7 @@ let data1 = data.description;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 2000 && func2(data1) > 2000){
+if(data1.length > 2000 && func3(data1) > 2000){
 validate301.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -25326,7 +25461,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
+if(data0.length > 255 && func3(data0) > 255){
 validate303.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -25377,7 +25512,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate305.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -25504,7 +25639,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 64 && func2(data0) > 64){
+if(data0.length > 64 && func3(data0) > 64){
 validate302.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -25538,7 +25673,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
+if(data1.length > 200 && func3(data1) > 200){
 validate302.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
@@ -25566,7 +25701,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(data2.length > 2000 && func2(data2) > 2000){
+if(data2.length > 2000 && func3(data2) > 2000){
 validate302.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -25709,7 +25844,7 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data10 === "string"){
-if(data10.length > 255 && func2(data10) > 255){
+if(data10.length > 255 && func3(data10) > 255){
 validate302.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -25789,7 +25924,7 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 261 && func2(data1) > 261){
+if(data1.length > 261 && func3(data1) > 261){
 validate313.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
@@ -25867,7 +26002,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 64 && func2(data4) > 64){
+if(data4.length > 64 && func3(data4) > 64){
 validate313.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -25901,7 +26036,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 255 && func2(data5) > 255){
+if(data5.length > 255 && func3(data5) > 255){
 validate313.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -25946,7 +26081,7 @@ const _errs21 = errors;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data7 === "string"){
-if(data7.length > 64 && func2(data7) > 64){
+if(data7.length > 64 && func3(data7) > 64){
 validate313.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -26012,7 +26147,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
+if(data0.length > 255 && func3(data0) > 255){
 validate314.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -26039,7 +26174,7 @@ let data1 = data.email;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 320 && func2(data1) > 320){
+if(data1.length > 320 && func3(data1) > 320){
 validate314.errors = [{instancePath:instancePath+"/email",schemaPath:"#/properties/email/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
 return false;
 }
@@ -26061,7 +26196,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(data2.length > 64 && func2(data2) > 64){
+if(data2.length > 64 && func3(data2) > 64){
 validate314.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -26121,7 +26256,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 100 && func2(data0) > 100){
+if(data0.length > 100 && func3(data0) > 100){
 validate315.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }

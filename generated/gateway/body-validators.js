@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
 export const SessionsCreate_body = validate10;
 const schema11 = {"description":"Request body for creating a session.","type":"object","properties":{"agentType":{"description":"Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":[],"$id":"spec://export/SessionsCreate_body"};
 const schema13 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
@@ -9,7 +9,8 @@ const schema15 = {"description":"Project ID, assigned by the gateway.","type":"s
 const pattern0 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
 const pattern1 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
 const func2 = codePoints;
-const func7 = jsonBytes;
+const func4 = lowerUuid;
+const func8 = jsonBytes;
 const schema16 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 const schema17 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const schema18 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
@@ -214,7 +215,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func4(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
@@ -225,7 +228,6 @@ return false;
 else {
 validate10.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -293,7 +295,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data4 = data.metadata;
 const _errs15 = errors;
-if(func7(data4) > 16384){
+if(func8(data4) > 16384){
 validate10.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -368,7 +370,9 @@ const _errs5 = errors;
 let valid2 = false;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data1 === "string"){
+func4(data1, data, "projectId");
+}
 if(errors === _errs7){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -391,7 +395,6 @@ else {
 vErrors.push(err1);
 }
 errors++;
-}
 }
 }
 var _valid0 = _errs6 === errors;
@@ -443,7 +446,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs11 = errors;
-if(func7(data2) > 16384){
+if(func8(data2) > 16384){
 validate14.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -652,7 +655,9 @@ if(data.fileId !== undefined){
 let data2 = data.fileId;
 const _errs5 = errors;
 const _errs6 = errors;
-if(errors === _errs6){
+if(typeof data2 === "string"){
+func4(data2, data, "fileId");
+}
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
@@ -663,7 +668,6 @@ return false;
 else {
 validate19.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs5 === errors;
@@ -1046,7 +1050,9 @@ else {
 if(data.turnId !== undefined){
 let data0 = data.turnId;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func4(data0, data, "turnId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -1057,7 +1063,6 @@ return false;
 else {
 validate24.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 }
@@ -1591,7 +1596,7 @@ if(valid0){
 if(data.capabilities !== undefined){
 let data3 = data.capabilities;
 const _errs7 = errors;
-if(func7(data3) > 16384){
+if(func8(data3) > 16384){
 validate31.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -2421,7 +2426,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
-if(func7(data2) > 16384){
+if(func8(data2) > 16384){
 validate39.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -2686,7 +2691,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
-if(func7(data2) > 16384){
+if(func8(data2) > 16384){
 validate42.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -3070,7 +3075,7 @@ if(valid0){
 if(data.schema !== undefined){
 let data2 = data.schema;
 const _errs7 = errors;
-if(func7(data2) > 16384){
+if(func8(data2) > 16384){
 validate51.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -4198,7 +4203,7 @@ var valid0 = true;
 if(valid0){
 if(data.data !== undefined){
 const _errs4 = errors;
-if(func7(data.data) > 65536){
+if(func8(data.data) > 65536){
 validate69.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
@@ -4211,7 +4216,7 @@ if(valid0){
 if(data.meta !== undefined){
 let data2 = data.meta;
 const _errs5 = errors;
-if(func7(data2) > 4096){
+if(func8(data2) > 4096){
 validate69.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }
@@ -4441,7 +4446,6 @@ let data5 = data.expiresAt;
 const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern31.test(data5)){
 validate70.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
@@ -4451,7 +4455,6 @@ return false;
 else {
 validate70.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs14 === errors;
@@ -4623,7 +4626,6 @@ let valid6 = false;
 const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
-if(errors === _errs17){
 if(typeof data5 === "string"){
 if(!pattern31.test(data5)){
 const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""};
@@ -4645,7 +4647,6 @@ else {
 vErrors.push(err1);
 }
 errors++;
-}
 }
 }
 var _valid0 = _errs16 === errors;
@@ -4892,7 +4893,9 @@ if(data.projectId !== undefined){
 let data0 = data.projectId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func4(data0, data, "projectId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -4905,7 +4908,6 @@ validate75.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs1 === errors;
 }
 else {
@@ -4916,7 +4918,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func4(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -4927,7 +4931,6 @@ return false;
 else {
 validate75.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -4959,7 +4962,9 @@ if(data.projectId !== undefined){
 let data0 = data.projectId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func4(data0, data, "projectId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -4972,7 +4977,6 @@ validate76.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs1 === errors;
 }
 else {
@@ -4983,7 +4987,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func4(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -4994,7 +5000,6 @@ return false;
 else {
 validate76.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -5026,7 +5031,9 @@ if(data.projectId !== undefined){
 let data0 = data.projectId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func4(data0, data, "projectId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -5039,7 +5046,6 @@ validate77.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs1 === errors;
 }
 else {
@@ -5050,7 +5056,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func4(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -5061,7 +5069,6 @@ return false;
 else {
 validate77.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -5659,7 +5666,9 @@ if(data.projectId !== undefined){
 let data5 = data.projectId;
 const _errs15 = errors;
 const _errs16 = errors;
-if(errors === _errs16){
+if(typeof data5 === "string"){
+func4(data5, data, "projectId");
+}
 if(errors === _errs16){
 if(typeof data5 === "string"){
 if(!pattern1.test(data5)){
@@ -5670,7 +5679,6 @@ return false;
 else {
 validate83.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs15 === errors;
@@ -8603,7 +8611,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func4(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
@@ -8614,7 +8624,6 @@ return false;
 else {
 validate105.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -9137,7 +9146,9 @@ const _errs12 = errors;
 let valid4 = false;
 const _errs13 = errors;
 const _errs14 = errors;
-if(errors === _errs14){
+if(typeof data2 === "string"){
+func4(data2, data, "projectId");
+}
 if(errors === _errs14){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
@@ -9160,7 +9171,6 @@ else {
 vErrors.push(err7);
 }
 errors++;
-}
 }
 }
 var _valid1 = _errs13 === errors;
@@ -9577,7 +9587,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func4(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
@@ -9588,7 +9600,6 @@ return false;
 else {
 validate155.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -9633,7 +9644,9 @@ if(data.fileId !== undefined){
 let data0 = data.fileId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func4(data0, data, "fileId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
@@ -9644,7 +9657,6 @@ return false;
 else {
 validate156.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;

@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
 export const AcpAuthenticateMeta = validate10;
 const schema11 = {"description":"Credentials for `authenticate` with the method `token`, sent as its `_meta`.","type":"object","properties":{"token":{"description":"Access token from the gateway's token issuer, a JSON Web Token (JWT).","type":"string","minLength":1,"maxLength":8192}},"required":["token"],"$id":"spec://export/AcpAuthenticateMeta"};
 const func2 = codePoints;
@@ -56,6 +56,7 @@ const schema14 = {"description":"Error codes of the gateway: on `/ws`, over REST
 const schema15 = {"description":"An invalid field of a message or request.","type":"object","properties":{"path":{"description":"JSON Pointer (RFC 6901) to the field. Empty for the message as a whole.","type":"string"},"message":{"description":"The rule that the field violates.","type":"string"}},"required":["path","message"]};
 const schema16 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema17 = {"description":"Non-negative integer.","type":"integer","minimum":0};
+const func3 = lowerUuid;
 const pattern0 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$");
 
 function validate11(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -158,7 +159,9 @@ if(data.sessionId !== undefined){
 let data5 = data.sessionId;
 const _errs13 = errors;
 const _errs14 = errors;
-if(errors === _errs14){
+if(typeof data5 === "string"){
+func3(data5, data, "sessionId");
+}
 if(errors === _errs14){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
@@ -169,7 +172,6 @@ return false;
 else {
 validate11.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs13 === errors;
@@ -290,7 +292,7 @@ const schema19 = {"description":"Additional parameters of `session/new`, sent as
 const schema20 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema21 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
 const schema22 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const func6 = jsonBytes;
+const func8 = jsonBytes;
 const pattern1 = new RegExp("^[a-z0-9][a-z0-9._-]*$");
 
 function validate13(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -363,7 +365,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func3(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -376,7 +380,6 @@ validate13.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs7 === errors;
 }
 else {
@@ -386,7 +389,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data3 = data.metadata;
 const _errs10 = errors;
-if((typeof data3 !== "string" || data3.length > 2730) && func6(data3) > 16384){
+if((typeof data3 !== "string" || data3.length > 2730) && func8(data3) > 16384){
 validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -926,7 +929,9 @@ if(data.turnId !== undefined){
 let data0 = data.turnId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func3(data0, data, "turnId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
@@ -937,7 +942,6 @@ return false;
 else {
 validate15.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -1030,7 +1034,9 @@ if(data.turnId !== undefined){
 let data1 = data.turnId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func3(data1, data, "turnId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -1041,7 +1047,6 @@ return false;
 else {
 validate22.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -1298,7 +1303,9 @@ if(data.turnId !== undefined){
 let data1 = data.turnId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func3(data1, data, "turnId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -1309,7 +1316,6 @@ return false;
 else {
 validate25.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -3423,7 +3429,9 @@ if(data.sessionId !== undefined){
 let data0 = data.sessionId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func3(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
@@ -3434,7 +3442,6 @@ return false;
 else {
 validate46.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -3450,7 +3457,9 @@ const _errs5 = errors;
 let valid2 = false;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data1 === "string"){
+func3(data1, data, "turnId");
+}
 if(errors === _errs7){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -3473,7 +3482,6 @@ else {
 vErrors.push(err1);
 }
 errors++;
-}
 }
 }
 var _valid0 = _errs6 === errors;
@@ -3722,7 +3730,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -3733,7 +3743,6 @@ return false;
 else {
 validate48.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3819,7 +3828,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -3830,7 +3841,6 @@ return false;
 else {
 validate49.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -3926,7 +3936,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -3937,7 +3949,6 @@ return false;
 else {
 validate50.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -4115,7 +4126,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -4126,7 +4139,6 @@ return false;
 else {
 validate51.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -4207,7 +4219,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -4218,7 +4232,6 @@ return false;
 else {
 validate54.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -4618,7 +4631,9 @@ if(data.turnId !== undefined){
 let data0 = data.turnId;
 const _errs1 = errors;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func3(data0, data, "turnId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
@@ -4629,7 +4644,6 @@ return false;
 else {
 validate67.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs1 === errors;
@@ -5021,7 +5035,9 @@ else {
 if(data.runId !== undefined){
 let data0 = data.runId;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func3(data0, data, "runId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
@@ -5032,7 +5048,6 @@ return false;
 else {
 validate85.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 }
@@ -5082,7 +5097,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -5093,7 +5110,6 @@ return false;
 else {
 validate100.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs4 === errors;
@@ -5246,7 +5262,9 @@ else {
 if(data.itemId !== undefined){
 let data0 = data.itemId;
 const _errs2 = errors;
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func3(data0, data, "itemId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
@@ -5257,7 +5275,6 @@ return false;
 else {
 validate109.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 }
@@ -5334,7 +5351,9 @@ if(data0.forkedFrom !== undefined){
 let data2 = data0.forkedFrom;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func3(data2, data0, "forkedFrom");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -5345,7 +5364,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/session.created/forkedFrom",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid1 = _errs6 === errors;
@@ -5416,7 +5434,9 @@ if(data3.importId !== undefined){
 let data5 = data3.importId;
 const _errs14 = errors;
 const _errs15 = errors;
-if(errors === _errs15){
+if(typeof data5 === "string"){
+func3(data5, data3, "importId");
+}
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
@@ -5427,7 +5447,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/session.imported/importId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid4 = _errs14 === errors;
@@ -5523,7 +5542,9 @@ else {
 if(data10.turnId !== undefined){
 let data11 = data10.turnId;
 const _errs28 = errors;
-if(errors === _errs28){
+if(typeof data11 === "string"){
+func3(data11, data10, "turnId");
+}
 if(errors === _errs28){
 if(typeof data11 === "string"){
 if(!pattern0.test(data11)){
@@ -5534,7 +5555,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/session.rewound/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 }
@@ -5615,7 +5635,9 @@ if(data15.turnId !== undefined){
 let data16 = data15.turnId;
 const _errs39 = errors;
 const _errs40 = errors;
-if(errors === _errs40){
+if(typeof data16 === "string"){
+func3(data16, data15, "turnId");
+}
 if(errors === _errs40){
 if(typeof data16 === "string"){
 if(!pattern0.test(data16)){
@@ -5626,7 +5648,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid11 = _errs39 === errors;
@@ -5684,7 +5705,9 @@ if(data18.turnId !== undefined){
 let data19 = data18.turnId;
 const _errs47 = errors;
 const _errs48 = errors;
-if(errors === _errs48){
+if(typeof data19 === "string"){
+func3(data19, data18, "turnId");
+}
 if(errors === _errs48){
 if(typeof data19 === "string"){
 if(!pattern0.test(data19)){
@@ -5695,7 +5718,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid14 = _errs47 === errors;
@@ -5754,7 +5776,9 @@ if(data21.turnId !== undefined){
 let data22 = data21.turnId;
 const _errs55 = errors;
 const _errs56 = errors;
-if(errors === _errs56){
+if(typeof data22 === "string"){
+func3(data22, data21, "turnId");
+}
 if(errors === _errs56){
 if(typeof data22 === "string"){
 if(!pattern0.test(data22)){
@@ -5765,7 +5789,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid17 = _errs55 === errors;
@@ -5824,7 +5847,9 @@ if(data24.turnId !== undefined){
 let data25 = data24.turnId;
 const _errs63 = errors;
 const _errs64 = errors;
-if(errors === _errs64){
+if(typeof data25 === "string"){
+func3(data25, data24, "turnId");
+}
 if(errors === _errs64){
 if(typeof data25 === "string"){
 if(!pattern0.test(data25)){
@@ -5835,7 +5860,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid20 = _errs63 === errors;
@@ -5902,7 +5926,9 @@ if(data28.turnId !== undefined){
 let data29 = data28.turnId;
 const _errs71 = errors;
 const _errs72 = errors;
-if(errors === _errs72){
+if(typeof data29 === "string"){
+func3(data29, data28, "turnId");
+}
 if(errors === _errs72){
 if(typeof data29 === "string"){
 if(!pattern0.test(data29)){
@@ -5913,7 +5939,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid22 = _errs71 === errors;
@@ -5961,7 +5986,9 @@ else {
 if(data31.turnId !== undefined){
 let data32 = data31.turnId;
 const _errs78 = errors;
-if(errors === _errs78){
+if(typeof data32 === "string"){
+func3(data32, data31, "turnId");
+}
 if(errors === _errs78){
 if(typeof data32 === "string"){
 if(!pattern0.test(data32)){
@@ -5972,7 +5999,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 }
@@ -6004,7 +6030,9 @@ if(data33.turnId !== undefined){
 let data34 = data33.turnId;
 const _errs82 = errors;
 const _errs83 = errors;
-if(errors === _errs83){
+if(typeof data34 === "string"){
+func3(data34, data33, "turnId");
+}
 if(errors === _errs83){
 if(typeof data34 === "string"){
 if(!pattern0.test(data34)){
@@ -6015,7 +6043,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid26 = _errs82 === errors;
@@ -6081,7 +6108,9 @@ if(data37.turnId !== undefined){
 let data38 = data37.turnId;
 const _errs91 = errors;
 const _errs92 = errors;
-if(errors === _errs92){
+if(typeof data38 === "string"){
+func3(data38, data37, "turnId");
+}
 if(errors === _errs92){
 if(typeof data38 === "string"){
 if(!pattern0.test(data38)){
@@ -6092,7 +6121,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid29 = _errs91 === errors;
@@ -6170,7 +6198,9 @@ if(data41.turnId !== undefined){
 let data42 = data41.turnId;
 const _errs101 = errors;
 const _errs102 = errors;
-if(errors === _errs102){
+if(typeof data42 === "string"){
+func3(data42, data41, "turnId");
+}
 if(errors === _errs102){
 if(typeof data42 === "string"){
 if(!pattern0.test(data42)){
@@ -6181,7 +6211,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid32 = _errs101 === errors;
@@ -6264,7 +6293,9 @@ if(data45.turnId !== undefined){
 let data46 = data45.turnId;
 const _errs112 = errors;
 const _errs113 = errors;
-if(errors === _errs113){
+if(typeof data46 === "string"){
+func3(data46, data45, "turnId");
+}
 if(errors === _errs113){
 if(typeof data46 === "string"){
 if(!pattern0.test(data46)){
@@ -6275,7 +6306,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid36 = _errs112 === errors;
@@ -7233,7 +7263,9 @@ if(data105.runId !== undefined){
 let data106 = data105.runId;
 const _errs226 = errors;
 const _errs227 = errors;
-if(errors === _errs227){
+if(typeof data106 === "string"){
+func3(data106, data105, "runId");
+}
 if(errors === _errs227){
 if(typeof data106 === "string"){
 if(!pattern0.test(data106)){
@@ -7244,7 +7276,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid48 = _errs226 === errors;
@@ -7322,7 +7353,9 @@ if(data110.runId !== undefined){
 let data111 = data110.runId;
 const _errs236 = errors;
 const _errs237 = errors;
-if(errors === _errs237){
+if(typeof data111 === "string"){
+func3(data111, data110, "runId");
+}
 if(errors === _errs237){
 if(typeof data111 === "string"){
 if(!pattern0.test(data111)){
@@ -7333,7 +7366,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid51 = _errs236 === errors;
@@ -7394,7 +7426,9 @@ if(data114.runId !== undefined){
 let data115 = data114.runId;
 const _errs244 = errors;
 const _errs245 = errors;
-if(errors === _errs245){
+if(typeof data115 === "string"){
+func3(data115, data114, "runId");
+}
 if(errors === _errs245){
 if(typeof data115 === "string"){
 if(!pattern0.test(data115)){
@@ -7405,7 +7439,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid53 = _errs244 === errors;
@@ -7606,7 +7639,6 @@ if(data125.expiresAt !== undefined){
 let data126 = data125.expiresAt;
 const _errs270 = errors;
 if(errors === _errs270){
-if(errors === _errs270){
 if(typeof data126 === "string"){
 if(!pattern66.test(data126)){
 validate61.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -7616,7 +7648,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 }
@@ -7648,7 +7679,9 @@ if(data127.turnId !== undefined){
 let data128 = data127.turnId;
 const _errs274 = errors;
 const _errs275 = errors;
-if(errors === _errs275){
+if(typeof data128 === "string"){
+func3(data128, data127, "turnId");
+}
 if(errors === _errs275){
 if(typeof data128 === "string"){
 if(!pattern0.test(data128)){
@@ -7659,7 +7692,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid61 = _errs274 === errors;
@@ -8102,7 +8134,9 @@ if(data154.fileId !== undefined){
 let data155 = data154.fileId;
 const _errs322 = errors;
 const _errs323 = errors;
-if(errors === _errs323){
+if(typeof data155 === "string"){
+func3(data155, data154, "fileId");
+}
 if(errors === _errs323){
 if(typeof data155 === "string"){
 if(!pattern0.test(data155)){
@@ -8113,7 +8147,6 @@ return false;
 else {
 validate61.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid72 = _errs322 === errors;
@@ -8842,7 +8875,7 @@ if(valid0){
 if(data.schema !== undefined){
 let data2 = data.schema;
 const _errs7 = errors;
-if((typeof data2 !== "string" || data2.length > 2730) && func6(data2) > 16384){
+if((typeof data2 !== "string" || data2.length > 2730) && func8(data2) > 16384){
 validate120.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -9637,7 +9670,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -9648,7 +9683,6 @@ return false;
 else {
 validate129.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -9751,7 +9785,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -9762,7 +9798,6 @@ return false;
 else {
 validate136.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -9843,7 +9878,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -9854,7 +9891,6 @@ return false;
 else {
 validate137.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -9949,7 +9985,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -9960,7 +9998,6 @@ return false;
 else {
 validate138.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10041,7 +10078,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -10052,7 +10091,6 @@ return false;
 else {
 validate140.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10148,7 +10186,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -10159,7 +10199,6 @@ return false;
 else {
 validate141.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10228,7 +10267,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -10241,7 +10282,6 @@ validate142.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec:/
 return false;
 }
 }
-}
 var valid0 = _errs3 === errors;
 }
 else {
@@ -10252,7 +10292,9 @@ if(data.turnId !== undefined){
 let data2 = data.turnId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func3(data2, data, "turnId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -10263,7 +10305,6 @@ return false;
 else {
 validate142.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -10454,7 +10495,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -10465,7 +10508,6 @@ return false;
 else {
 validate143.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10533,7 +10575,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -10544,7 +10588,6 @@ return false;
 else {
 validate144.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10798,7 +10841,9 @@ if(data.itemId !== undefined){
 let data1 = data.itemId;
 const _errs3 = errors;
 const _errs4 = errors;
-if(errors === _errs4){
+if(typeof data1 === "string"){
+func3(data1, data, "itemId");
+}
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -10809,7 +10854,6 @@ return false;
 else {
 validate154.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs3 === errors;
@@ -10907,7 +10951,6 @@ let data6 = data.createdAt;
 const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data6 === "string"){
 if(!pattern66.test(data6)){
 validate154.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
@@ -10917,7 +10960,6 @@ return false;
 else {
 validate154.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs14 === errors;

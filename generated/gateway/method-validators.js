@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes, utf8Bytes } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, utf8Bytes, lowerUuid } from "../runtime/validation.ts";
 export const ConfigGetParams = validate10;
 const schema11 = {"description":"Returns an entry. Fails with `NOT_FOUND` if it does not exist. The result reflects every write acknowledged by the same\ngateway. Writes through other gateways become visible within milliseconds, or within seconds while a node of the store hangs.","type":"object","properties":{"scope":{"description":"Configuration scope that the operation applies to.","$ref":"spec://protocol/#/$defs/ConfigScope"},"sessionId":{"description":"Required for the scope `session`, invalid for others.","$ref":"spec://protocol/#/$defs/SessionId"},"projectId":{"description":"Required for the scope `project`, invalid for others.","$ref":"spec://protocol/#/$defs/ProjectId"},"deviceId":{"description":"Required for the scope `device`, invalid for others.","$ref":"spec://protocol/#/$defs/DeviceId"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"}},"required":["scope","key"],"$id":"spec://export/ConfigGetParams"};
 const schema13 = {"description":"Configuration scopes. Each scope is a namespace of the configuration store within the caller's tenant. User and tenant are\nalways those of the caller; the parameters `userId` and `tenantId` fail with `INVALID_MESSAGE`. Reading requires the first\npermission, writing requires both.","type":"string","enum":["user","tenant","session","project","device"]};
@@ -8,11 +8,12 @@ const schema14 = {"description":"Session ID, assigned by the gateway. For a sess
 const schema15 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema16 = {"description":"Device ID, chosen by the client. Unique among the devices of a user.","type":"string","minLength":1,"maxLength":128,"pattern":"^[A-Za-z0-9][A-Za-z0-9:._@|-]*$"};
 const schema17 = {"description":"Key of an entry within its scope: 1 to 512 bytes of UTF-8 without control characters or unpaired surrogates, but not `.` or\n`..`. The keys `project` in the scope `project` and `device` in the scope `device` can be written only over REST.","type":"string","minLength":1,"maxLength":512,"pattern":"^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$","x-pattern-message":"must not be '.' or '..', or contain control characters or unpaired surrogates","x-max-bytes":512};
+const func2 = lowerUuid;
+const func4 = codePoints;
+const func6 = utf8Bytes;
 const pattern0 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$");
 const pattern2 = new RegExp("^[A-Za-z0-9][A-Za-z0-9:._@|-]*$");
 const pattern3 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$");
-const func2 = codePoints;
-const func4 = utf8Bytes;
 
 function validate10(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ConfigGetParams" */;
@@ -47,7 +48,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -60,7 +63,6 @@ validate10.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs4 === errors;
 }
 else {
@@ -71,7 +73,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -82,7 +86,6 @@ return false;
 else {
 validate10.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -97,7 +100,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
+if(data3.length > 128 && func4(data3) > 128){
 validate10.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -131,7 +134,7 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data4 === "string"){
-if(data4.length > 512 && func2(data4) > 512){
+if(data4.length > 512 && func4(data4) > 512){
 validate10.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -141,7 +144,7 @@ validate10.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protoc
 return false;
 }
 else {
-if(data4.length > 170 && func4(data4) > 512){
+if(data4.length > 170 && func6(data4) > 512){
 validate10.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -182,7 +185,7 @@ return errors === 0;
 export const ConfigSetParams = validate12;
 const schema18 = {"description":"Creates or replaces an entry.","type":"object","properties":{"scope":{"description":"Configuration scope that the operation applies to.","$ref":"spec://protocol/#/$defs/ConfigScope"},"sessionId":{"description":"Required for the scope `session`, invalid for others.","$ref":"spec://protocol/#/$defs/SessionId"},"projectId":{"description":"Required for the scope `project`, invalid for others.","$ref":"spec://protocol/#/$defs/ProjectId"},"deviceId":{"description":"Required for the scope `device`, invalid for others.","$ref":"spec://protocol/#/$defs/DeviceId"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"New value: any JSON.","x-max-json-bytes":1048576},"cas":{"description":"Version that the entry must have; 0 if it must not exist. Otherwise fails with `VERSION_CONFLICT`, and\n`data.currentVersion` contains the current version.","$ref":"spec://protocol/#/$defs/ConfigVersion"},"expiresAt":{"description":"Expiry time in Unix milliseconds. By default, the entry does not expire.","type":"integer","minimum":1,"maximum":9007199254740991}},"required":["scope","key","value"],"$id":"spec://export/ConfigSetParams"};
 const schema24 = {"description":"Number of writes to a key, including deletions. As `cas`: the version that the entry must have; 0 means that the entry must\nnot exist.","type":"integer","minimum":0,"maximum":9007199254740991};
-const func8 = jsonBytes;
+const func12 = jsonBytes;
 
 function validate12(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ConfigSetParams" */;
@@ -217,7 +220,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -230,7 +235,6 @@ validate12.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs4 === errors;
 }
 else {
@@ -241,7 +245,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -252,7 +258,6 @@ return false;
 else {
 validate12.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -267,7 +272,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
+if(data3.length > 128 && func4(data3) > 128){
 validate12.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -301,7 +306,7 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data4 === "string"){
-if(data4.length > 512 && func2(data4) > 512){
+if(data4.length > 512 && func4(data4) > 512){
 validate12.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -311,7 +316,7 @@ validate12.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protoc
 return false;
 }
 else {
-if(data4.length > 170 && func4(data4) > 512){
+if(data4.length > 170 && func6(data4) > 512){
 validate12.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -338,7 +343,7 @@ if(valid0){
 if(data.value !== undefined){
 let data5 = data.value;
 const _errs16 = errors;
-if((typeof data5 !== "string" || data5.length > 174762) && func8(data5) > 1048576){
+if((typeof data5 !== "string" || data5.length > 174762) && func12(data5) > 1048576){
 validate12.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 1048576 bytes as JSON"}];
 return false;
 }
@@ -456,7 +461,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -469,7 +476,6 @@ validate13.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs4 === errors;
 }
 else {
@@ -480,7 +486,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -491,7 +499,6 @@ return false;
 else {
 validate13.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -506,7 +513,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
+if(data3.length > 128 && func4(data3) > 128){
 validate13.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -540,7 +547,7 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data4 === "string"){
-if(data4.length > 512 && func2(data4) > 512){
+if(data4.length > 512 && func4(data4) > 512){
 validate13.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -550,7 +557,7 @@ validate13.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protoc
 return false;
 }
 else {
-if(data4.length > 170 && func4(data4) > 512){
+if(data4.length > 170 && func6(data4) > 512){
 validate13.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -661,7 +668,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -674,7 +683,6 @@ validate14.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs4 === errors;
 }
 else {
@@ -685,7 +693,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -696,7 +706,6 @@ return false;
 else {
 validate14.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -711,7 +720,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
+if(data3.length > 128 && func4(data3) > 128){
 validate14.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -744,12 +753,12 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data4 === "string"){
-if(data4.length > 512 && func2(data4) > 512){
+if(data4.length > 512 && func4(data4) > 512){
 validate14.errors = [{instancePath:instancePath+"/prefix",schemaPath:"spec://protocol/#/$defs/ConfigKeyPrefix/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
-if(data4.length > 170 && func4(data4) > 512){
+if(data4.length > 170 && func6(data4) > 512){
 validate14.errors = [{instancePath:instancePath+"/prefix",schemaPath:"spec://protocol/#/$defs/ConfigKeyPrefix/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -795,7 +804,7 @@ let data6 = data.cursor;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(data6.length > 2048 && func2(data6) > 2048){
+if(data6.length > 2048 && func4(data6) > 2048){
 validate14.errors = [{instancePath:instancePath+"/cursor",schemaPath:"#/properties/cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
 return false;
 }
@@ -887,7 +896,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func2(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -900,7 +911,6 @@ validate17.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs6 === errors;
 }
 else {
@@ -911,7 +921,9 @@ if(data.projectId !== undefined){
 let data3 = data.projectId;
 const _errs9 = errors;
 const _errs10 = errors;
-if(errors === _errs10){
+if(typeof data3 === "string"){
+func2(data3, data, "projectId");
+}
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
@@ -922,7 +934,6 @@ return false;
 else {
 validate17.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs9 === errors;
@@ -937,7 +948,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 128 && func2(data4) > 128){
+if(data4.length > 128 && func4(data4) > 128){
 validate17.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -971,7 +982,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 512 && func2(data5) > 512){
+if(data5.length > 512 && func4(data5) > 512){
 validate17.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -981,7 +992,7 @@ validate17.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protoc
 return false;
 }
 else {
-if(data5.length > 170 && func4(data5) > 512){
+if(data5.length > 170 && func6(data5) > 512){
 validate17.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -1008,7 +1019,7 @@ if(valid0){
 if(data.value !== undefined){
 let data6 = data.value;
 const _errs18 = errors;
-if((typeof data6 !== "string" || data6.length > 174762) && func8(data6) > 1048576){
+if((typeof data6 !== "string" || data6.length > 174762) && func12(data6) > 1048576){
 validate17.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 1048576 bytes as JSON"}];
 return false;
 }
@@ -1142,7 +1153,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func2(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1155,7 +1168,6 @@ validate18.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs6 === errors;
 }
 else {
@@ -1166,7 +1178,9 @@ if(data.projectId !== undefined){
 let data3 = data.projectId;
 const _errs9 = errors;
 const _errs10 = errors;
-if(errors === _errs10){
+if(typeof data3 === "string"){
+func2(data3, data, "projectId");
+}
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
@@ -1177,7 +1191,6 @@ return false;
 else {
 validate18.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs9 === errors;
@@ -1192,7 +1205,7 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 128 && func2(data4) > 128){
+if(data4.length > 128 && func4(data4) > 128){
 validate18.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -1226,7 +1239,7 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(data5.length > 512 && func2(data5) > 512){
+if(data5.length > 512 && func4(data5) > 512){
 validate18.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -1236,7 +1249,7 @@ validate18.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protoc
 return false;
 }
 else {
-if(data5.length > 170 && func4(data5) > 512){
+if(data5.length > 170 && func6(data5) > 512){
 validate18.errors = [{instancePath:instancePath+"/key",schemaPath:"spec://protocol/#/$defs/ConfigKey/x-max-bytes",keyword:"x-max-bytes",params:{},message:"must not be larger than 512 bytes"}];
 return false;
 }
@@ -1380,7 +1393,7 @@ else {
 if(data.operations !== undefined){
 let data0 = data.operations;
 const _errs1 = errors;
-if((typeof data0 !== "string" || data0.length > 655359) && func8(data0) > 3932160){
+if((typeof data0 !== "string" || data0.length > 655359) && func12(data0) > 3932160){
 validate15.errors = [{instancePath:instancePath+"/operations",schemaPath:"#/properties/operations/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 3932160 bytes as JSON"}];
 return false;
 }
@@ -1466,7 +1479,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -1479,7 +1494,6 @@ validate22.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs4 === errors;
 }
 else {
@@ -1490,7 +1504,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1501,7 +1517,6 @@ return false;
 else {
 validate22.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -1516,7 +1531,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
+if(data3.length > 128 && func4(data3) > 128){
 validate22.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -1622,7 +1637,9 @@ if(data.sessionId !== undefined){
 let data1 = data.sessionId;
 const _errs4 = errors;
 const _errs5 = errors;
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func2(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
@@ -1635,7 +1652,6 @@ validate23.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs4 === errors;
 }
 else {
@@ -1646,7 +1662,9 @@ if(data.projectId !== undefined){
 let data2 = data.projectId;
 const _errs7 = errors;
 const _errs8 = errors;
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func2(data2, data, "projectId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1657,7 +1675,6 @@ return false;
 else {
 validate23.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs7 === errors;
@@ -1672,7 +1689,7 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
+if(data3.length > 128 && func4(data3) > 128){
 validate23.errors = [{instancePath:instancePath+"/deviceId",schemaPath:"spec://protocol/#/$defs/DeviceId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }

@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
 export const AuditList_query = validate10;
 const schema11 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"type":{"description":"Prefixes of entry types, separated by commas, for example `session.,turn.failed`.","type":"string","maxLength":1000},"subject":{"description":"Path of a resource, for example `sessions/{sessionId}`.","type":"string","minLength":1,"maxLength":512},"actor":{"description":"Originator of the entries, for example `user:{userId}`.","type":"string","minLength":1,"maxLength":512},"from":{"description":"Earliest time.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time before which the entries were written.","$ref":"spec://protocol/#/$defs/Instant"},"search":{"description":"Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator.","type":"string","minLength":1,"maxLength":200},"order":{"description":"Order of the page. Ignored for streams.","$ref":"spec://protocol/#/$defs/EntryOrder","default":"newest"},"diff":{"description":"If true, each entry has a `diff`.","type":"boolean","default":false}},"required":[],"$id":"spec://export/AuditList_query"};
 const schema13 = {"description":"Opaque pagination cursor. Pass it back unchanged.","type":"string","minLength":1,"maxLength":512};
@@ -275,12 +275,10 @@ data["from"] = coerced5;
 }
 }
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
 validate10.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -317,12 +315,10 @@ data["to"] = coerced6;
 }
 }
 if(errors === _errs18){
-if(errors === _errs18){
 if(typeof data6 === "string"){
 if(!pattern0.test(data6)){
 validate10.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -673,12 +669,10 @@ data["from"] = coerced3;
 }
 }
 if(errors === _errs8){
-if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
 validate13.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -715,12 +709,10 @@ data["to"] = coerced4;
 }
 }
 if(errors === _errs11){
-if(errors === _errs11){
 if(typeof data4 === "string"){
 if(!pattern0.test(data4)){
 validate13.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1085,12 +1077,10 @@ data["from"] = coerced5;
 }
 }
 if(errors === _errs15){
-if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
 validate14.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1127,12 +1117,10 @@ data["to"] = coerced6;
 }
 }
 if(errors === _errs18){
-if(errors === _errs18){
 if(typeof data6 === "string"){
 if(!pattern0.test(data6)){
 validate14.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1244,6 +1232,7 @@ return errors === 0;
 export const SessionsList_query = validate16;
 const schema29 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"includeArchived":{"description":"If true, archived sessions are included.","type":"boolean","default":false},"projectId":{"description":"Return only sessions of this project.","$ref":"spec://protocol/#/$defs/ProjectId"},"query":{"description":"Return only sessions whose name contains each word of this text. Case and accents do not matter.","type":"string","maxLength":200}},"required":[],"$id":"spec://export/SessionsList_query"};
 const schema31 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const func19 = lowerUuid;
 const pattern8 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
 
 function validate16(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -1403,13 +1392,14 @@ data["projectId"] = coerced3;
 }
 }
 }
-if(errors === _errs11){
+if(typeof data3 === "string"){
+func19(data3, data, "projectId");
+}
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern8.test(data3)){
 validate16.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1571,13 +1561,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate18.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1633,13 +1624,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate19.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1776,13 +1768,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate21.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -1919,13 +1912,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate23.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2040,13 +2034,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate25.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2161,13 +2156,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate27.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2339,13 +2335,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate29.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2460,13 +2457,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate31.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2581,13 +2579,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate33.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2702,13 +2701,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate35.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2823,13 +2823,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate37.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -2944,13 +2945,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate39.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -3065,13 +3067,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate41.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -3402,13 +3405,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate44.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -3513,13 +3517,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate46.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -3831,13 +3836,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate49.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -3895,13 +3901,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate50.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -3937,13 +3944,14 @@ data["turnId"] = coerced1;
 }
 }
 }
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func19(data1, data, "turnId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern8.test(data1)){
 validate50.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4005,13 +4013,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate51.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4047,13 +4056,14 @@ data["turnId"] = coerced1;
 }
 }
 }
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func19(data1, data, "turnId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern8.test(data1)){
 validate51.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4114,13 +4124,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate52.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4176,13 +4187,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4238,13 +4250,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate54.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4508,13 +4521,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate56.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4636,13 +4650,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate58.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -4869,13 +4884,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate60.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -5053,13 +5069,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate62.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -5409,13 +5426,14 @@ data["fileId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "fileId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate66.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -5471,13 +5489,14 @@ data["fileId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "fileId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate67.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -5658,13 +5677,14 @@ data["fileId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "fileId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate70.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -5779,13 +5799,14 @@ data["fileId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "fileId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate72.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -5922,13 +5943,14 @@ data["fileId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "fileId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate74.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -6444,13 +6466,14 @@ data["uploadId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "uploadId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate79.errors = [{instancePath:instancePath+"/uploadId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -6550,13 +6573,14 @@ data["uploadId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "uploadId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate81.errors = [{instancePath:instancePath+"/uploadId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -6717,13 +6741,14 @@ data["uploadId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "uploadId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate83.errors = [{instancePath:instancePath+"/uploadId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -7876,13 +7901,14 @@ data["itemId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "itemId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate97.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -7997,13 +8023,14 @@ data["itemId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "itemId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate99.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -8433,13 +8460,14 @@ data["projectId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "projectId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate105.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -8495,13 +8523,14 @@ data["projectId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "projectId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate106.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -8638,13 +8667,14 @@ data["projectId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "projectId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate108.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -11551,13 +11581,14 @@ data["jobId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "jobId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate140.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -11613,13 +11644,14 @@ data["jobId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "jobId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate141.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -11734,13 +11766,14 @@ data["jobId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "jobId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate143.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12006,13 +12039,14 @@ data["projectId"] = coerced2;
 }
 }
 }
-if(errors === _errs9){
+if(typeof data2 === "string"){
+func19(data2, data, "projectId");
+}
 if(errors === _errs9){
 if(typeof data2 === "string"){
 if(!pattern8.test(data2)){
 validate146.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12048,13 +12082,14 @@ data["sessionId"] = coerced3;
 }
 }
 }
-if(errors === _errs12){
+if(typeof data3 === "string"){
+func19(data3, data, "sessionId");
+}
 if(errors === _errs12){
 if(typeof data3 === "string"){
 if(!pattern8.test(data3)){
 validate146.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12176,13 +12211,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate148.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12238,13 +12274,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate149.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12381,13 +12418,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate151.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12524,13 +12562,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate153.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12586,13 +12625,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate154.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12707,13 +12747,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate156.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -12828,13 +12869,14 @@ data["skillId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate158.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13039,13 +13081,14 @@ data["sessionId"] = coerced2;
 }
 }
 }
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func19(data2, data, "sessionId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern8.test(data2)){
 validate160.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13133,13 +13176,14 @@ data["projectId"] = coerced4;
 }
 }
 }
-if(errors === _errs14){
+if(typeof data4 === "string"){
+func19(data4, data, "projectId");
+}
 if(errors === _errs14){
 if(typeof data4 === "string"){
 if(!pattern8.test(data4)){
 validate160.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13222,12 +13266,10 @@ data["from"] = coerced6;
 }
 }
 if(errors === _errs20){
-if(errors === _errs20){
 if(typeof data6 === "string"){
 if(!pattern0.test(data6)){
 validate160.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13264,12 +13306,10 @@ data["to"] = coerced7;
 }
 }
 if(errors === _errs23){
-if(errors === _errs23){
 if(typeof data7 === "string"){
 if(!pattern0.test(data7)){
 validate160.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13543,13 +13583,14 @@ data["sessionId"] = coerced2;
 }
 }
 }
-if(errors === _errs8){
+if(typeof data2 === "string"){
+func19(data2, data, "sessionId");
+}
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern8.test(data2)){
 validate161.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13637,13 +13678,14 @@ data["projectId"] = coerced4;
 }
 }
 }
-if(errors === _errs14){
+if(typeof data4 === "string"){
+func19(data4, data, "projectId");
+}
 if(errors === _errs14){
 if(typeof data4 === "string"){
 if(!pattern8.test(data4)){
 validate161.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13726,12 +13768,10 @@ data["from"] = coerced6;
 }
 }
 if(errors === _errs20){
-if(errors === _errs20){
 if(typeof data6 === "string"){
 if(!pattern0.test(data6)){
 validate161.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -13768,12 +13808,10 @@ data["to"] = coerced7;
 }
 }
 if(errors === _errs23){
-if(errors === _errs23){
 if(typeof data7 === "string"){
 if(!pattern0.test(data7)){
 validate161.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -15056,13 +15094,14 @@ data["invitationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "invitationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate176.errors = [{instancePath:instancePath+"/invitationId",schemaPath:"spec://protocol/#/$defs/InvitationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -15118,13 +15157,14 @@ data["invitationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "invitationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate177.errors = [{instancePath:instancePath+"/invitationId",schemaPath:"spec://protocol/#/$defs/InvitationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -15792,13 +15832,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate185.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -15854,13 +15895,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate186.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -15997,13 +16039,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate188.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -16140,13 +16183,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate190.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -16261,13 +16305,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate192.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -16323,13 +16368,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate193.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -16540,13 +16586,14 @@ data["webhookId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate195.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -16582,13 +16629,14 @@ data["deliveryId"] = coerced1;
 }
 }
 }
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func19(data1, data, "deliveryId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern8.test(data1)){
 validate195.errors = [{instancePath:instancePath+"/deliveryId",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -17857,13 +17905,14 @@ data["gatewayId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "gatewayId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate213.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -17919,13 +17968,14 @@ data["gatewayId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "gatewayId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate214.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18133,13 +18183,14 @@ data["gatewayId"] = coerced2;
 }
 }
 }
-if(errors === _errs9){
+if(typeof data2 === "string"){
+func19(data2, data, "gatewayId");
+}
 if(errors === _errs9){
 if(typeof data2 === "string"){
 if(!pattern8.test(data2)){
 validate216.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18356,13 +18407,14 @@ data["gatewayId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "gatewayId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate218.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18662,13 +18714,14 @@ data["sessionId"] = coerced3;
 }
 }
 }
-if(errors === _errs12){
+if(typeof data3 === "string"){
+func19(data3, data, "sessionId");
+}
 if(errors === _errs12){
 if(typeof data3 === "string"){
 if(!pattern8.test(data3)){
 validate220.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18751,12 +18804,10 @@ data["from"] = coerced5;
 }
 }
 if(errors === _errs18){
-if(errors === _errs18){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
 validate220.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18793,12 +18844,10 @@ data["to"] = coerced6;
 }
 }
 if(errors === _errs21){
-if(errors === _errs21){
 if(typeof data6 === "string"){
 if(!pattern0.test(data6)){
 validate220.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18893,13 +18942,14 @@ data["sessionId"] = coerced1;
 }
 }
 }
-if(errors === _errs5){
+if(typeof data1 === "string"){
+func19(data1, data, "sessionId");
+}
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern8.test(data1)){
 validate221.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -18982,12 +19032,10 @@ data["from"] = coerced3;
 }
 }
 if(errors === _errs11){
-if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
 validate221.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -19024,12 +19072,10 @@ data["to"] = coerced4;
 }
 }
 if(errors === _errs14){
-if(errors === _errs14){
 if(typeof data4 === "string"){
 if(!pattern0.test(data4)){
 validate221.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -19643,13 +19689,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate227.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -19705,13 +19752,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate228.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -19848,13 +19896,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate230.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -19991,13 +20040,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate232.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20112,13 +20162,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate234.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20233,13 +20284,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate236.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20354,13 +20406,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate238.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20416,13 +20469,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate239.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20545,13 +20599,14 @@ data["automationId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate241.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20724,13 +20779,14 @@ data["runId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "runId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate243.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20786,13 +20842,14 @@ data["runId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "runId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate244.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -20910,13 +20967,14 @@ data["runId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "runId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate246.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -21251,13 +21309,14 @@ data["exportId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "exportId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate250.errors = [{instancePath:instancePath+"/exportId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -21313,13 +21372,14 @@ data["exportId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "exportId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate251.errors = [{instancePath:instancePath+"/exportId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -21666,13 +21726,14 @@ data["importId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "importId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate255.errors = [{instancePath:instancePath+"/importId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -21728,13 +21789,14 @@ data["importId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "importId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate256.errors = [{instancePath:instancePath+"/importId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -23963,13 +24025,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate274.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }
@@ -24025,13 +24088,14 @@ data["sessionId"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
 validate275.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 }

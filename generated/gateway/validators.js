@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
 export const Authenticate = validate10;
 const schema11 = {"description":"Authenticates the connection. In dev mode any token is accepted and yields the same identity. To keep the connection\nopen beyond the expiry of its token, send the message again with a new token of the same user.","type":"object","properties":{"type":{"type":"string","const":"authenticate"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"token":{"description":"Access token from the gateway's token issuer, a JSON Web Token (JWT).","type":"string","minLength":1,"maxLength":8192}},"required":["type","token"],"$id":"spec://export/Authenticate"};
 const schema13 = {"description":"Correlation ID chosen by the client.","type":"string","minLength":1,"maxLength":64};
@@ -106,6 +106,7 @@ export const ListSessions = validate12;
 const schema14 = {"description":"Lists the tenant's sessions, most recently updated first.","type":"object","properties":{"type":{"type":"string","const":"list_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"includeArchived":{"description":"If true, archived sessions are included.","type":"boolean","default":false},"projectId":{"description":"Return only sessions of this project.","$ref":"spec://protocol/#/$defs/ProjectId"},"query":{"description":"Return only sessions whose name contains each word of this text. Case and accents do not matter.","type":"string","maxLength":200},"cwd":{"description":"Return only sessions opened over `/acp` for exactly this folder. `/` also matches sessions without a folder.","type":"string","maxLength":4096},"limit":{"description":"Maximum number of sessions to return.","type":"integer","minimum":1,"maximum":200,"default":100},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":["type"],"$id":"spec://export/ListSessions"};
 const schema16 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema17 = {"description":"Opaque pagination cursor. Pass it back unchanged.","type":"string","minLength":1,"maxLength":512};
+const func5 = lowerUuid;
 const pattern0 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
 
 function validate12(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -182,7 +183,9 @@ if(data.projectId !== undefined){
 let data3 = data.projectId;
 const _errs8 = errors;
 const _errs9 = errors;
-if(errors === _errs9){
+if(typeof data3 === "string"){
+func5(data3, data, "projectId");
+}
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
@@ -193,7 +196,6 @@ return false;
 else {
 validate12.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs8 === errors;
@@ -315,7 +317,7 @@ export const CreateSession = validate13;
 const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["type"],"$id":"spec://export/CreateSession"};
 const schema20 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema21 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
-const func14 = jsonBytes;
+const func16 = jsonBytes;
 const pattern1 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
 const schema23 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 const schema24 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
@@ -572,7 +574,9 @@ if(data.projectId !== undefined){
 let data4 = data.projectId;
 const _errs12 = errors;
 const _errs13 = errors;
-if(errors === _errs13){
+if(typeof data4 === "string"){
+func5(data4, data, "projectId");
+}
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern0.test(data4)){
@@ -583,7 +587,6 @@ return false;
 else {
 validate13.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs12 === errors;
@@ -651,7 +654,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data6 = data.metadata;
 const _errs20 = errors;
-if(func14(data6) > 16384){
+if(func16(data6) > 16384){
 validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -750,7 +753,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -761,7 +766,6 @@ return false;
 else {
 validate16.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -875,7 +879,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -886,7 +892,6 @@ return false;
 else {
 validate17.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -971,7 +976,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -982,7 +989,6 @@ return false;
 else {
 validate18.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -1067,7 +1073,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1078,7 +1086,6 @@ return false;
 else {
 validate19.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -1165,7 +1172,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1176,7 +1185,6 @@ return false;
 else {
 validate20.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -1313,7 +1321,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1324,7 +1334,6 @@ return false;
 else {
 validate21.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -1525,7 +1534,9 @@ if(data.fileId !== undefined){
 let data2 = data.fileId;
 const _errs5 = errors;
 const _errs6 = errors;
-if(errors === _errs6){
+if(typeof data2 === "string"){
+func5(data2, data, "fileId");
+}
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1536,7 +1547,6 @@ return false;
 else {
 validate26.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs5 === errors;
@@ -1671,7 +1681,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1682,7 +1694,6 @@ return false;
 else {
 validate22.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -1875,7 +1886,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1886,7 +1899,6 @@ return false;
 else {
 validate29.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -1971,7 +1983,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -1982,7 +1996,6 @@ return false;
 else {
 validate30.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -2101,7 +2114,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -2112,7 +2127,6 @@ return false;
 else {
 validate31.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -2284,7 +2298,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -2295,7 +2311,6 @@ return false;
 else {
 validate32.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -2431,7 +2446,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -2442,7 +2459,6 @@ return false;
 else {
 validate33.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -2660,7 +2676,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -2671,7 +2689,6 @@ return false;
 else {
 validate35.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -2797,7 +2814,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -2808,7 +2827,6 @@ return false;
 else {
 validate36.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -2921,7 +2939,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -2932,7 +2952,6 @@ return false;
 else {
 validate37.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -3046,7 +3065,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -3057,7 +3078,6 @@ return false;
 else {
 validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -3193,7 +3213,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -3204,7 +3226,6 @@ return false;
 else {
 validate39.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -3341,7 +3362,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -3354,7 +3377,6 @@ validate40.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs6 === errors;
 }
 else {
@@ -3365,7 +3387,9 @@ if(data.turnId !== undefined){
 let data3 = data.turnId;
 const _errs9 = errors;
 const _errs10 = errors;
-if(errors === _errs10){
+if(typeof data3 === "string"){
+func5(data3, data, "turnId");
+}
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
@@ -3376,7 +3400,6 @@ return false;
 else {
 validate40.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs9 === errors;
@@ -3805,7 +3828,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -3818,7 +3843,6 @@ validate44.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs6 === errors;
 }
 else {
@@ -3829,7 +3853,9 @@ if(data.turnId !== undefined){
 let data3 = data.turnId;
 const _errs9 = errors;
 const _errs10 = errors;
-if(errors === _errs10){
+if(typeof data3 === "string"){
+func5(data3, data, "turnId");
+}
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
@@ -3840,7 +3866,6 @@ return false;
 else {
 validate44.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs9 === errors;
@@ -3977,7 +4002,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -3990,7 +4017,6 @@ validate45.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://
 return false;
 }
 }
-}
 var valid0 = _errs6 === errors;
 }
 else {
@@ -4001,7 +4027,9 @@ if(data.turnId !== undefined){
 let data3 = data.turnId;
 const _errs9 = errors;
 const _errs10 = errors;
-if(errors === _errs10){
+if(typeof data3 === "string"){
+func5(data3, data, "turnId");
+}
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
@@ -4012,7 +4040,6 @@ return false;
 else {
 validate45.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs9 === errors;
@@ -4098,7 +4125,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -4109,7 +4138,6 @@ return false;
 else {
 validate46.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -4223,7 +4251,9 @@ if(data.sessionId !== undefined){
 let data2 = data.sessionId;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
@@ -4234,7 +4264,6 @@ return false;
 else {
 validate47.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
 }
 }
 var valid0 = _errs6 === errors;
@@ -5010,7 +5039,7 @@ var valid0 = true;
 if(valid0){
 if(data.data !== undefined){
 const _errs12 = errors;
-if(func14(data.data) > 65536){
+if(func16(data.data) > 65536){
 validate55.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
@@ -5023,7 +5052,7 @@ if(valid0){
 if(data.meta !== undefined){
 let data5 = data.meta;
 const _errs13 = errors;
-if(func14(data5) > 4096){
+if(func16(data5) > 4096){
 validate55.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }

@@ -38,6 +38,11 @@ export function isDelayed(error: unknown): error is StorageError {
   return error instanceof StorageError && error.failure === "delayed";
 }
 
+/** Whether a transaction was rolled back because one of its conditions was not met. */
+export function isConditionFailure(error: unknown): boolean {
+  return error instanceof StorageError && error.failure === "condition";
+}
+
 const FULL = new Set([
   "SQLITE_FULL",
   "SQLITE_IOERR_WRITE",

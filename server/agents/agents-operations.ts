@@ -1,8 +1,7 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Agent, AgentCheck } from "../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
 import type { Membership } from "../core/request/membership.ts";
-import { paginate } from "../core/request/paging.ts";
+import { listed, pageByKey } from "../core/request/paging.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
 
 /** The caller of an operation. */
@@ -26,14 +25,9 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
     this.#options = options;
   }
 
-  async list({ limit, cursor }: rest.AgentsListInput, { membership: { tenantId } }: AgentsCall) {
-    const [after = ""] = cursor === undefined ? [] : decodeCursor<[string]>(cursor, ["string"]);
-    const agents = this.#options.catalogue.list().filter(({ agentType }) => agentType > after);
-    const page = paginate(agents, limit, ({ agentType }) => encodeCursor([agentType]));
-    return {
-      status: 200,
-      body: { ...page, items: await Promise.all(page.items.map((agent) => this.#withProblem(agent, tenantId))) },
-    } as const;
+  async list(request: rest.AgentsListInput, { membership: { tenantId } }: AgentsCall) {
+    const page = pageByKey(request, this.#options.catalogue.list(), ({ agentType }) => agentType);
+    return listed(page, (agent) => this.#withProblem(agent, tenantId));
   }
 
   async check({ agentType }: rest.AgentsCheckInput, { membership }: AgentsCall) {

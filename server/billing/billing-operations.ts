@@ -1,10 +1,10 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Call } from "../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
-import { checkIfMatch, etagOf } from "../core/request/etag.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership } from "../core/request/membership.ts";
-import { paginate } from "../core/request/paging.ts";
+import { pageByOffset, paginate } from "../core/request/paging.ts";
+import { checkPreconditions, versioned } from "../core/request/resource.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import type { Queue } from "../core/util/serial-queue.ts";
 import type { BudgetStore, StoredBudget } from "./budget-store.ts";
@@ -53,9 +53,8 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async usage({ limit, cursor, ...query }: rest.BillingUsageInput, { membership: { tenantId } }: Call) {
-    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
-    const found = await readUsage(this.#options.storage, tenantId, { ...query, offset, limit: limit + 1 });
-    return { status: 200, body: paginate(found, limit, () => encodeCursor([offset + limit])) } as const;
+    const read = (offset: number, limit: number) => readUsage(this.#options.storage, tenantId, { ...query, offset, limit });
+    return { status: 200, body: await pageByOffset({ limit, cursor }, read) } as const;
   }
 
   async grant({ body }: rest.BillingGrantInput, call: Call) {
@@ -73,21 +72,21 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async readBudget(_input: rest.BillingReadBudgetInput, { membership }: Call) {
-    return versioned(await this.#options.budgets.read(membership.tenantId));
+    return respondWith(await this.#options.budgets.read(membership.tenantId));
   }
 
-  async writeBudget({ ifMatch, body }: rest.BillingWriteBudgetInput, { membership: { tenantId }, origin }: Call) {
+  async writeBudget({ body, ...preconditions }: rest.BillingWriteBudgetInput, { membership: { tenantId }, origin }: Call) {
     const { budgets, changes, hasPrices, memberIds } = this.#options;
     return changes.run(tenantId, async () => {
       const { budget: stored, version } = await budgets.read(tenantId);
-      checkIfMatch(ifMatch, etagOf(version), "The budget");
+      checkPreconditions(preconditions, version, "budget");
       const members = new Set(body.members === undefined ? [] : await memberIds(tenantId));
       checkBudget(body, stored, { hasPrices: hasPrices(), isMember: (userId) => members.has(userId) });
-      return versioned(await budgets.write(tenantId, body, origin));
+      return respondWith(await budgets.write(tenantId, body, origin));
     });
   }
 }
 
-function versioned({ budget, version }: StoredBudget) {
-  return { status: 200, headers: { etag: etagOf(version) }, body: budget } as const;
+function respondWith({ budget, version }: StoredBudget) {
+  return versioned(version, budget);
 }

@@ -1,7 +1,8 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { SessionActivity } from "../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
+import { encodeCursor } from "../core/request/cursor.ts";
 import { limitPageBytes } from "../core/request/limit-page-bytes.ts";
+import { keyInCursor } from "../core/request/paging.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
 import type { SessionCall } from "./session-call.ts";
@@ -24,7 +25,7 @@ export class ActivityOperations implements rest.ActivityOperations<SessionCall> 
     if (call.accepts(SSE_TYPE)) {
       return { status: 200, contentType: SSE_TYPE, body: streams.openActivity(feed, recent, call.membership.tenantId, call.http) };
     }
-    const [after = ""] = cursor === undefined ? [] : decodeCursor<[string]>(cursor, ["string"]);
+    const after = keyInCursor(cursor);
     const activities = await feed.query(call.membership.tenantId, { waiting, after, count: limit + 1 });
     const items = limitPageBytes(
       activities.slice(0, limit).map((activity): SessionActivity => ({ type: "session_activity", ...activity })),

@@ -35,14 +35,12 @@ export class SessionList {
   ): Promise<{ sessions: Session[]; nextCursor: string | null }> {
     await this.#storage.applyWal({ tenantId });
     const after = cursor === undefined ? undefined : decodeCursor<Position>(cursor, ["number", "string"]);
-    const rows = await listSessions(this.#storage, tenantId, {
-      includeArchived,
-      projectId,
-      cwd,
-      search: query ?? "",
-      after,
-      limit: limit + 1,
-    });
+    const filter = { includeArchived, cwd, search: query ?? "", after, limit: limit + 1 };
+    // Rows of earlier versions have the project's ID in upper case if the client sent it so.
+    const spellings = [...new Set([projectId, projectId?.toUpperCase()])];
+    const rows = (await Promise.all(spellings.map((projectId) => listSessions(this.#storage, tenantId, { ...filter, projectId }))))
+      .flat()
+      .sort((one, other) => other.updatedAt - one.updatedAt || (one.id < other.id ? 1 : -1));
     const page = rows.slice(0, limit);
     const last = page.at(-1);
     const nextCursor = rows.length > limit && last !== undefined ? encodeCursor([last.updatedAt, last.id]) : null;

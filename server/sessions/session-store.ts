@@ -147,15 +147,11 @@ export function insertSession(session: SessionRecord & Partial<StoredSession>): 
   return { sql: `INSERT INTO sessions (${names}) VALUES (${placeholders})`, params: values };
 }
 
-/**
- * Returns the statement that stores a user's change of a session.
- *
- * @param expectedVersion if given, the update fails unless the session has this version
- */
-export function updateSession(id: string, change: SessionChange, now: number, expectedVersion?: number): Statement {
+/** Returns the statement that stores a user's change of a session. */
+export function updateSession(id: string, change: SessionChange, now: number): Statement {
   const { assignments, values } = toSql({ ...CHANGEABLE, updatedAt: RECORD.updatedAt }, { ...change, updatedAt: now });
-  const sql = `UPDATE sessions SET ${assignments}, version = version + 1 WHERE id = ? AND version = coalesce(?, version)`;
-  return { sql, params: [...values, id, expectedVersion ?? null], expectChanges: 1 };
+  const sql = `UPDATE sessions SET ${assignments}, version = version + 1 WHERE id = ?`;
+  return { sql, params: [...values, id], expectChanges: 1 };
 }
 
 /** Returns the statement that stores fields that the gateway maintains. The version stays. */

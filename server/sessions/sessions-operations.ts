@@ -1,7 +1,7 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
-import { checkIfMatch, etagOf, isConditional } from "../core/request/etag.ts";
+import { created, versioned } from "../core/request/resource.ts";
 import type { Layout } from "../core/storage/layout.ts";
 import { omitUndefined } from "../core/util/omit-undefined.ts";
 import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
@@ -40,37 +40,36 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async create({ body }: rest.SessionsCreateInput, call: SessionCall) {
-    const keep = (record: SessionRecord) => call.keepAnswer(created(toSession(record), 1));
+    const keep = (record: SessionRecord) => call.keepAnswer(respondCreated(toSession(record)));
     const { session } = await this.#options.sessions.createSession({ ...body, type: "create_session" }, call, undefined, keep);
-    return created(session, 1);
+    return respondCreated(session);
   }
 
   async read(_input: rest.SessionsReadInput, call: SessionCall) {
-    return versioned(await this.#options.sessions.present(call), call.session.record);
+    // Read the version first: a change in between then fails a later If-Match, instead of being overwritten.
+    return versioned(call.session.record.version, await this.#options.sessions.present(call));
   }
 
-  async update({ body, ifMatch }: rest.SessionsUpdateInput, call: SessionCall) {
-    const { record } = call.session;
+  async update({ sessionId: _, body, ...preconditions }: rest.SessionsUpdateInput, call: SessionCall) {
     const { name, projectId, metadata } = body;
     const change = omitUndefined({ name, projectId, metadata });
-    const session = await this.#options.sessions.update(call, change, expectedVersion(ifMatch, record));
-    return versioned(session, record);
+    const { session, version } = await this.#options.sessions.update(call, change, preconditions);
+    return versioned(version, session);
   }
 
-  async delete({ sessionId, ifMatch }: rest.SessionsDeleteInput, call: SessionCall) {
-    expectedVersion(ifMatch, call.session.record);
-    await this.#options.sessions.deleteSession({ type: "delete_session", sessionId }, call);
+  async delete({ sessionId, ...preconditions }: rest.SessionsDeleteInput, call: SessionCall) {
+    await this.#options.sessions.deleteSession({ type: "delete_session", sessionId }, call, preconditions);
     return { status: 204 } as const;
   }
 
   async archive({ sessionId }: rest.SessionsArchiveInput, call: SessionCall) {
     const { session } = await this.#options.sessions.archiveSession({ type: "archive_session", sessionId }, call, keepVersioned(call));
-    return versioned(session, call.session.record);
+    return versioned(call.session.record.version, session);
   }
 
   async unarchive({ sessionId }: rest.SessionsUnarchiveInput, call: SessionCall) {
     const { session } = await this.#options.sessions.unarchiveSession({ type: "unarchive_session", sessionId }, call, keepVersioned(call));
-    return versioned(session, call.session.record);
+    return versioned(call.session.record.version, session);
   }
 
   async messages({ limit, cursor }: rest.SessionsMessagesInput, call: SessionCall) {
@@ -141,34 +140,20 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async fork({ body }: rest.SessionsForkInput, call: SessionCall) {
-    const keep = (record: SessionRecord) => call.keepAnswer(created(toSession(record), 1));
-    return created(await this.#options.forker.fork(call, body, keep), 1);
+    const keep = (record: SessionRecord) => call.keepAnswer(respondCreated(toSession(record)));
+    return respondCreated(await this.#options.forker.fork(call, body, keep));
   }
 }
 
-function created(session: Session, version: number) {
-  return { status: 201, headers: { location: `/api/v1/sessions/${session.id}`, etag: etagOf(version) }, body: session } as const;
+function respondCreated(session: Session) {
+  return created(`sessions/${session.id}`, 1, session);
 }
 
 function accepted<Body>(body: Body) {
   return { status: 202, body } as const;
 }
 
-function versioned(session: Session, { version }: SessionRecord) {
-  return { status: 200, headers: { etag: etagOf(version) }, body: session } as const;
-}
-
 /** Stores the answer of a request that changes a session with the change. */
 function keepVersioned(call: SessionCall) {
-  return (record: SessionRecord) => call.keepAnswer(versioned(toSession(record), record));
-}
-
-/**
- * Returns the version required by `If-Match`; undefined if the request has no such condition.
- *
- * @throws GatewayError VERSION_CONFLICT if it is not the current version
- */
-function expectedVersion(ifMatch: string | undefined, { version }: SessionRecord): number | undefined {
-  checkIfMatch(ifMatch, etagOf(version), "The session");
-  return isConditional(ifMatch) ? version : undefined;
+  return (record: SessionRecord) => call.keepAnswer(versioned(record.version, toSession(record)));
 }

@@ -15,11 +15,12 @@ import {
   serializeSessionUpdated,
 } from "../../generated/gateway/serializers.ts";
 import type { Session, SessionRepository } from "../../generated/gateway/types.ts";
-import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../packages/event-log/storage-error.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { FirstTurn } from "../agents/model/session-title.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
+import { checkPreconditions, hasPreconditions, type Preconditions } from "../core/request/resource.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -63,6 +64,11 @@ export interface SessionsServiceOptions {
 
 /** Returns statements for the transaction that stores a session. */
 type AlsoStore = (record: SessionRecord) => Statement[];
+
+interface VersionedSession {
+  readonly session: Session;
+  readonly version: number;
+}
 
 /** Lists, creates, changes and deletes sessions, and announces changes to the tenant. */
 export class SessionsService implements SessionsHandlers<SessionCall> {
@@ -113,7 +119,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   async renameSession({ name }: RenameSessionReceived, call: SessionCall) {
-    return this.#announced(call, serializeSessionUpdated, await this.#change(call, { name }));
+    return this.#announced(call, serializeSessionUpdated, (await this.#change(call, { name }, {})).session);
   }
 
   /**
@@ -157,7 +163,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       });
     } catch (error) {
       // A user has named the session in the meantime.
-      if (!(error instanceof StorageError && error.failure === "condition")) warn(tenantId, record.id, "naming a session failed", error);
+      if (!isConditionFailure(error)) warn(tenantId, record.id, "naming a session failed", error);
       return false;
     }
     void broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId, showsNames: true });
@@ -187,7 +193,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     await session.close("archived");
     await this.#options.repositories.end(session.record.id);
     try {
-      return await this.#announced(call, serializeSessionArchived, await this.#change(call, { archived: true }, undefined, also));
+      return await this.#announced(call, serializeSessionArchived, (await this.#change(call, { archived: true }, {}, also)).session);
     } catch (error) {
       session.reopen();
       throw error;
@@ -198,20 +204,26 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async unarchiveSession(_message: UnarchiveSessionReceived, call: SessionCall, also?: AlsoStore) {
     const { session } = call;
     if (!session.record.archived) return { session: toSession(session.record) };
-    const changed = await this.#change(call, { archived: false }, undefined, also);
+    const changed = await this.#change(call, { archived: false }, {}, also);
     session.reopen();
-    return this.#announced(call, serializeSessionUnarchived, changed);
+    return this.#announced(call, serializeSessionUnarchived, changed.session);
   }
 
-  async deleteSession({ sessionId }: DeleteSessionReceived, call: SessionCall) {
+  async deleteSession({ sessionId }: DeleteSessionReceived, call: SessionCall, preconditions: Preconditions = {}) {
     const { session } = call;
-    session.deletion ??= this.#remove(call).catch((error: unknown) => {
-      session.deletion = null;
-      throw error;
-    });
+    const begin = () => {
+      checkSession(preconditions, session);
+      session.deletion ??= this.#remove(call).catch((error: unknown) => {
+        session.deletion = null;
+        throw error;
+      });
+      return { deletion: session.deletion };
+    };
+    // Preconditions refer to the version after the changes that are under way.
+    const { deletion } = hasPreconditions(preconditions) ? await this.#changes.run(sessionId, async () => begin()) : begin();
     // `/acp` does not count its requests.
     session.runningRequests++;
-    await session.deletion.finally(() => session.runningRequests--);
+    await deletion.finally(() => session.runningRequests--);
     this.#options.activity.deleted(call.membership.tenantId, sessionId);
     const frame = textFrame(serializeSessionDeleted({ sessionId }));
     const { broadcaster } = this.#options;
@@ -234,47 +246,46 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   /**
    * Changes a session, and announces the change to the tenant.
    *
-   * @param expectedVersion if given, the update fails unless the session has this version
-   * @throws GatewayError VERSION_CONFLICT
+   * @returns the session and its version directly after this change
+   * @throws GatewayError VERSION_CONFLICT, PRECONDITION_FAILED
    */
-  async update(call: SessionCall, change: SessionChange, expectedVersion?: number): Promise<Session> {
-    const { session } = await this.#announced(call, serializeSessionUpdated, await this.#change(call, change, expectedVersion));
-    return session;
+  async update(call: SessionCall, change: SessionChange, preconditions: Preconditions): Promise<VersionedSession> {
+    const changed = await this.#change(call, change, preconditions);
+    await this.#announced(call, serializeSessionUpdated, changed.session);
+    return changed;
   }
 
   /**
    * Changes the row and the record of a session.
    *
-   * @param expectedVersion see `update`
    * @param also see `createSession`
    * @throws GatewayError VERSION_CONFLICT
    */
-  #change(call: SessionCall, change: SessionChange, expectedVersion?: number, also: AlsoStore = () => []): Promise<Session> {
-    const { record } = call.session;
-    if (change.name !== undefined) call.session.naming.keepName();
-    return this.#changes.run(record.id, () => this.#changeNow(call, change, expectedVersion, also));
+  #change(call: SessionCall, change: SessionChange, preconditions: Preconditions, also: AlsoStore = () => []): Promise<VersionedSession> {
+    const { session } = call;
+    return this.#changes.run(session.record.id, () => {
+      checkSession(preconditions, session);
+      if (change.name !== undefined) session.naming.keepName();
+      return this.#changeNow(call, change, also);
+    });
   }
 
-  async #changeNow(call: SessionCall, change: SessionChange, expectedVersion: number | undefined, also: AlsoStore): Promise<Session> {
+  async #changeNow(call: SessionCall, change: SessionChange, also: AlsoStore): Promise<VersionedSession> {
     const { record } = call.session;
     const now = this.#options.now();
     const changed = { ...record };
     applyChange(changed, change, now);
     try {
       await this.#options.storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [
-        updateSession(record.id, change, now, expectedVersion),
+        updateSession(record.id, change, now),
         changeEntry(call.origin, record, changed),
         ...also(changed),
       ]);
     } catch (error) {
-      if (error instanceof StorageError && error.failure === "condition") {
-        if (call.session.state.closing === "deleted") throw sessionNotFound(record.id);
-        throw new GatewayError("VERSION_CONFLICT", "The session has changed. Read it again and retry.", { sessionId: record.id });
-      }
-      throw error;
+      throw isConditionFailure(error) ? sessionNotFound(record.id) : error;
     }
     applyChange(record, change, now);
-    return toSession(record);
+    return { session: toSession(record), version: record.version };
   }
 
   async #remove({ session, origin, membership: { tenantId } }: SessionCall): Promise<void> {
@@ -299,4 +310,10 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     await this.#options.broadcaster.announceEverywhere(textFrame(serialize({ session })), { tenantId: membership.tenantId }, connection);
     return { session };
   }
+}
+
+/** Checks the preconditions of a write. A session that is being deleted has no version that they could name. */
+function checkSession(preconditions: Preconditions, { record, deletion }: SessionRuntime): void {
+  if (deletion !== null && hasPreconditions(preconditions)) throw sessionNotFound(record.id);
+  checkPreconditions(preconditions, record.version, "session");
 }

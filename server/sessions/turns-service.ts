@@ -7,7 +7,6 @@ import type {
   TurnsHandlers,
   WithdrawTurnReceived,
 } from "../../generated/gateway/handlers.ts";
-import { canonicalId } from "../core/request/authorize.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { KeepAnswer } from "../core/storage/kept-answer.ts";
 import { omitUndefined } from "../core/util/omit-undefined.ts";
@@ -43,16 +42,14 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   }
 
   async changeQueuedTurn({ type, sessionId, turnId, text, position }: ChangeQueuedTurnReceived, call: SessionCall) {
-    const id = canonicalId(turnId);
-    const moved = await call.session.queue.change(id, omitUndefined({ text, position }), call.membership.userId);
+    const moved = await call.session.queue.change(turnId, omitUndefined({ text, position }), call.membership.userId);
     // The turn may have started while the change was being committed.
-    return { messageType: type, sessionId, turnId: id, ...(moved === 0 ? {} : { queued: true, position: moved }) };
+    return { messageType: type, sessionId, turnId, ...(moved === 0 ? {} : { queued: true, position: moved }) };
   }
 
   async withdrawTurn({ type, sessionId, turnId }: WithdrawTurnReceived, call: SessionCall) {
-    const id = canonicalId(turnId);
-    await call.session.queue.withdraw(id, call.membership.userId);
-    return { messageType: type, sessionId, turnId: id };
+    await call.session.queue.withdraw(turnId, call.membership.userId);
+    return { messageType: type, sessionId, turnId };
   }
 
   /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */

@@ -1,11 +1,10 @@
-import { createHash } from "node:crypto";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Job } from "../../../generated/gateway/types.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../request/call.ts";
-import { decodeCursor, encodeCursor } from "../request/cursor.ts";
+import { hashVersion } from "../request/etag.ts";
 import { GatewayError } from "../request/gateway-error.ts";
-import { paginate } from "../request/paging.ts";
+import { listed, pageNewestFirst } from "../request/paging.ts";
+import { found, retryOnConflict, versioned } from "../request/resource.ts";
 import { journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -35,18 +34,15 @@ export class JobsOperations implements rest.JobsOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor, state, type }: rest.JobsListInput, call: Call) {
-    const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
-    const query = { before, state, type, userId: ownerOf(call), limit: limit + 1 };
-    const rows = await listJobs(this.#options.storage, call.membership.tenantId, query);
-    const { items, nextCursor } = paginate(rows, limit, ({ number }) => encodeCursor([number]));
-    return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
+  async list({ state, type, ...page }: rest.JobsListInput, call: Call) {
+    const read = (before: number, limit: number) =>
+      listJobs(this.#options.storage, call.membership.tenantId, { before, state, type, userId: ownerOf(call), limit });
+    return listed(await pageNewestFirst(page, read), toView);
   }
 
   async read({ jobId }: rest.JobsReadInput, call: Call) {
     const body = toView(await this.#find(jobId, call));
-    const etag = `"${createHash("sha256").update(JSON.stringify(body)).digest("base64url").slice(0, 22)}"`;
-    return { status: 200, headers: { etag }, body } as const;
+    return versioned(hashVersion(body), body);
   }
 
   cancel({ jobId }: rest.JobsCancelInput, call: Call) {
@@ -84,26 +80,26 @@ export class JobsOperations implements rest.JobsOperations<Call> {
       before: { state: "dead" },
       after: { state: "queued" },
     });
-    for (;;) {
+    return retryOnConflict(async () => {
       const count = await countDead(storage, registry.tenantId, type, owner);
       const answer = { status: 200, body: { count } } as const;
       const retry = { ...runDead(type, owner, now()), expectChanges: count };
-      if (await isApplied(storage.transact(registry, [retry, entry, ...call.keepAnswer(answer)]))) return answer;
-    }
+      await storage.transact(registry, [retry, entry, ...call.keepAnswer(answer)]);
+      return answer;
+    });
   }
 
   /** Finds a job that the caller may see. */
   async #find(jobId: string, call: Call): Promise<JobRow> {
-    const row = await readJob(this.#options.storage, call.membership.tenantId, jobId.toLowerCase());
+    const row = await readJob(this.#options.storage, call.membership.tenantId, jobId);
     const owner = ownerOf(call);
-    if (row === undefined || (owner !== null && row.user_id !== owner)) throw new GatewayError("NOT_FOUND", "The job does not exist.");
-    return row;
+    return found(owner === null || row?.user_id === owner ? row : null, "job");
   }
 
   /** Changes a job, and records that. Decides again if the job has changed in the meantime. */
-  async #change(jobId: string, call: Call, type: "job.cancelled" | "job.retried", decide: (row: JobRow, now: number) => JobChange) {
+  #change(jobId: string, call: Call, type: "job.cancelled" | "job.retried", decide: (row: JobRow, now: number) => JobChange) {
     const { storage, now } = this.#options;
-    for (;;) {
+    return retryOnConflict(async () => {
       const row = await this.#find(jobId, call);
       const { statements, job } = decide(row, now());
       const answer = { status: 200, body: toView(job) } as const;
@@ -118,25 +114,15 @@ export class JobsOperations implements rest.JobsOperations<Call> {
         after: { state: job.state },
       });
       const all = [change, entry, ...consequences, ...call.keepAnswer(answer)];
-      if (await isApplied(storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, all))) return answer;
-    }
+      await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, all);
+      return answer;
+    });
   }
 }
 
 /** Returns the user whose jobs the caller may see; null for those of all. */
 function ownerOf({ membership }: Call): string | null {
   return membership.may("automation:manage") ? null : membership.userId;
-}
-
-/** Whether a change has taken effect. If not, its conditions were not met. */
-async function isApplied(change: Promise<unknown>): Promise<boolean> {
-  try {
-    await change;
-    return true;
-  } catch (error) {
-    if (error instanceof StorageError && error.failure === "condition") return false;
-    throw error;
-  }
 }
 
 function toView(row: JobRow): Job {

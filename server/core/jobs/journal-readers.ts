@@ -1,5 +1,5 @@
 import { Backoff } from "../../../packages/async/backoff.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import type { ChangeNotification } from "../storage/change-notifications.ts";
 import type { StoredEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -193,7 +193,7 @@ export class JournalReaders {
     try {
       await storage.transact(registry, [moveReader(name, last.read_until, last.sequence), ...statements]);
     } catch (error) {
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      if (!isConditionFailure(error)) throw error;
       const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name, name]);
       if (next?.read_until === last.read_until) throw error;
       // Another gateway has read them while the journal moved. It may have read fewer.

@@ -1,4 +1,4 @@
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -123,7 +123,7 @@ export class RunningJob {
         if (failure.kind === "retry" && failure.isUnexpected) warn(tenantId, "", `a job of the type ${taken.type} failed`, error);
         return result;
       } catch (reason) {
-        if (reason instanceof StorageError && reason.failure === "condition") return { outcome: "cancelled", next: null };
+        if (isConditionFailure(reason)) return { outcome: "cancelled", next: null };
         // The next start repeats the job.
         if (this.#options.isOver()) return { outcome: "postponed", next: null };
         warn(tenantId, "", "storing the result of a job failed", reason);

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { hashOfToken, newToken } from "../security/random-token.ts";
 import type { Origin } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -90,7 +90,7 @@ export class OperatorInvitations {
       ]);
     } catch (error) {
       // The person may have accepted it already, and repeats the request because it failed behind this step, or its answer was lost.
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      if (!isConditionFailure(error)) throw error;
     }
     const [accepted] = await this.#accepted("token_hash = ? AND accepted_by = ?", [hash, userId]);
     return accepted ?? null;

@@ -80,25 +80,22 @@ export function mayManageOwners(membership: Membership): boolean {
   return membership.role === "owner" && PERMISSIONS_OF.owner.every((permission) => membership.may(permission));
 }
 
-/** Returns a session ID in lower case. RFC 9562 permits both cases in input. */
-export function canonicalId(sessionId: unknown): string {
-  return String(sessionId).toLowerCase();
+/** Returns a UUID in lower case. Only for input that has not passed a validator of the spec, which does the same. */
+export function canonicalId(id: unknown): string {
+  return String(id).toLowerCase();
 }
 
 /**
  * Checks that the caller may send a request, and finds its session in the tenant of the caller.
  *
- * @param request its `sessionId` is converted to lower case, so that the reply and the events use the same form
  * @throws GatewayError FORBIDDEN, SESSION_NOT_FOUND
  */
 export async function authorize<Session>(
   rule: AccessRule,
-  request: { sessionId?: unknown; readonly [field: string]: unknown },
+  request: { readonly sessionId?: unknown; readonly [field: string]: unknown },
   membership: Membership,
   sessions: SessionFinder<Session>,
 ): Promise<Session | null> {
-  const sessionId = rule.sessionScoped ? canonicalId(request.sessionId) : null;
-  if (sessionId !== null) request.sessionId = sessionId;
   checkPermission(rule, request, membership);
-  return sessionId === null ? null : sessions.find(membership.tenantId, sessionId);
+  return rule.sessionScoped ? sessions.find(membership.tenantId, String(request.sessionId)) : null;
 }

@@ -1,4 +1,10 @@
-import { GatewayError } from "./gateway-error.ts";
+import { createHash } from "node:crypto";
+
+/**
+ * Version of a resource: a counter or a hash. A resource with state that changes by itself appends a dot and that state, which reads
+ * compare and writes ignore.
+ */
+export type Version = number | string;
 
 /** An entity tag in a list, without the mark of weak tags. */
 const TAG = /"([^"]*)"/g;
@@ -6,13 +12,18 @@ const TAG = /"([^"]*)"/g;
 const CODING = /-(?:br|deflate|gzip|zstd)$/;
 
 /** Returns the ETag of a version of a resource. */
-export function etagOf(version: number): string {
+export function etagOf(version: Version): string {
   return `"${version}"`;
 }
 
-/** Whether `If-Match` requires a certain version. `*` does not. */
-export function isConditional(ifMatch: string | undefined): ifMatch is string {
-  return ifMatch !== undefined && ifMatch.trim() !== "*";
+/** Returns a version that changes with a JSON value. */
+export function hashVersion(value: unknown): string {
+  return createHash("sha256").update(JSON.stringify(value)).digest("base64url").slice(0, 22);
+}
+
+/** Removes the state from each ETag of a list. See `Version`. */
+export function withoutStates(listed: string): string {
+  return listed.replace(TAG, (_, tag: string) => etagOf(tag.split(".", 1)[0] ?? ""));
 }
 
 /**
@@ -24,16 +35,4 @@ export function isConditional(ifMatch: string | undefined): ifMatch is string {
 export function includesEtag(listed: string, etag: string): boolean {
   if (listed.trim() === "*") return true;
   return [...listed.matchAll(TAG)].some(([tag]) => tag === etag || `"${tag.slice(1, -1).replace(CODING, "")}"` === etag);
-}
-
-/**
- * Checks that `If-Match` matches the current version of a resource.
- *
- * @param etag ETag of the current version
- * @param resource name for the error message, for example `The session`
- * @throws GatewayError VERSION_CONFLICT
- */
-export function checkIfMatch(ifMatch: string | undefined, etag: string, resource: string): void {
-  if (ifMatch === undefined || includesEtag(ifMatch, etag)) return;
-  throw new GatewayError("VERSION_CONFLICT", `${resource} changed in the meantime. Read again and retry.`);
 }

@@ -1,10 +1,56 @@
-/** Returns the first page of a list, and the cursor of the next one; null on the last page. */
-export function paginate<Item>(
-  items: readonly Item[],
-  limit: number,
-  cursorOf: (item: Item) => string,
-): { items: Item[]; nextCursor: string | null } {
+import { decodeCursor, encodeCursor } from "./cursor.ts";
+
+/** Pagination parameters. */
+export interface PageRequest {
+  readonly limit: number;
+  readonly cursor?: string | undefined;
+}
+
+/** A page of a list. */
+export interface Page<Item> {
+  readonly items: Item[];
+  /** Null on the last page. */
+  readonly nextCursor: string | null;
+}
+
+/** Returns the first page of a list. Use it for an order that none of the functions below has. */
+export function paginate<Item>(items: readonly Item[], limit: number, cursorOf: (item: Item) => string): Page<Item> {
   const page = items.slice(0, limit);
   const last = page.at(-1);
   return { items: page, nextCursor: items.length > limit && last !== undefined ? cursorOf(last) : null };
+}
+
+/** Reads a page of numbered rows. @param read returns at most `limit` rows below a number, the highest first */
+export async function pageNewestFirst<Row extends { readonly number: number }>(
+  { limit, cursor }: PageRequest,
+  read: (before: number, limit: number) => Promise<readonly Row[]>,
+): Promise<Page<Row>> {
+  const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
+  return paginate(await read(before, limit + 1), limit, ({ number }) => encodeCursor([number]));
+}
+
+/** Returns a page of a list in memory, in the order of a unique key. */
+export function pageByKey<Item>({ limit, cursor }: PageRequest, all: readonly Item[], keyOf: (item: Item) => string): Page<Item> {
+  const after = keyInCursor(cursor);
+  const rest = all.filter((item) => keyOf(item) > after).sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
+  return paginate(rest, limit, (item) => encodeCursor([keyOf(item)]));
+}
+
+/** Reads a page by its offset. Only for lists from which nothing is deleted, because a deletion would hide an item. */
+export async function pageByOffset<Item>(
+  { limit, cursor }: PageRequest,
+  read: (offset: number, limit: number) => Promise<readonly Item[]>,
+): Promise<Page<Item>> {
+  const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+  return paginate(await read(offset, limit + 1), limit, () => encodeCursor([offset + limit]));
+}
+
+/** Returns the key after which a page begins; empty for the first page. */
+export function keyInCursor(cursor: string | undefined): string {
+  return cursor === undefined ? "" : decodeCursor<[string]>(cursor, ["string"])[0];
+}
+
+/** Returns the response with a page. @param present converts an item to the form that clients get */
+export async function listed<Item, View>({ items, nextCursor }: Page<Item>, present: (item: Item) => View | Promise<View>) {
+  return { status: 200, body: { items: await Promise.all(items.map((item) => present(item))), nextCursor } } as const;
 }

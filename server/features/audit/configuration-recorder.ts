@@ -1,5 +1,5 @@
 import { CompactedError } from "#concordance-client";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -63,7 +63,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
         await this.#options.storage.transact({ kind: "registry", tenantId }, [move, ...entries]);
         position = reached;
       } catch (error) {
-        if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+        if (!isConditionFailure(error)) throw error;
         // Another gateway was faster.
         position = await this.#position(tenantId, clusterId, revision);
       }

@@ -1,22 +1,19 @@
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { found } from "../../core/request/resource.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import type { RunStore } from "./run-store.ts";
 
 /** @throws GatewayError NOT_FOUND */
 export async function findAutomation(automations: Pick<AutomationStore, "read">, tenantId: string, id: string): Promise<StoredAutomation> {
-  const automation = await automations.read(tenantId, id.toLowerCase());
-  if (automation === null) throw new GatewayError("NOT_FOUND", "The automation does not exist.");
-  return automation;
+  return found(await automations.read(tenantId, id), "automation");
 }
 
 /** @throws GatewayError NOT_FOUND */
 export async function findRun(runs: Pick<RunStore, "read">, tenantId: string, id: string): Promise<StoredRun> {
-  const run = await runs.read(tenantId, id.toLowerCase());
-  if (run === null) throw new GatewayError("NOT_FOUND", "The run does not exist.");
-  return run;
+  return found(await runs.read(tenantId, id), "run");
 }
 
 /** Checks that a caller may do what automations do, because theirs act for them. @throws GatewayError FORBIDDEN */

@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { cancelJob } from "../../core/jobs/add-job.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -55,7 +55,7 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
         ...call.keepAnswer(answer),
       ]);
     } catch (error) {
-      throw error instanceof StorageError && error.failure === "condition" ? hasEnded() : error;
+      throw isConditionFailure(error) ? hasEnded() : error;
     }
     return answer;
   }

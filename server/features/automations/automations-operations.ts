@@ -3,12 +3,12 @@ import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Automation, AutomationPatch, AutomationTrigger, OverlapPolicy, PlannedRuns } from "../../../generated/gateway/types.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
+import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { listed, pageNewestFirst } from "../../core/request/paging.ts";
+import { checkPreconditions, created, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { newToken } from "../../core/security/random-token.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -25,7 +25,7 @@ import {
 } from "./automation-store.ts";
 import { type CostLimitChecks, checkCostLimit } from "./check-cost-limit.ts";
 import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
-import { automationEtag, toAutomation, toRun, versionsIn } from "./present-automation.ts";
+import { toAutomation, toRun } from "./present-automation.ts";
 import { addRun, cancelRun, expectRuns, mostOpenRuns, type RunStore } from "./run-store.ts";
 import { nextSlots, type Timetable } from "./schedule.ts";
 import { checkTriggers } from "./trigger-check.ts";
@@ -46,17 +46,15 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor }: rest.AutomationsListInput, call: Call) {
+  async list(request: rest.AutomationsListInput, call: Call) {
     const { automations, runs } = this.#options;
     const { tenantId } = call.membership;
-    const found = await automations.list(tenantId, positionOf(cursor), limit + 1);
-    const { items, nextCursor } = paginate(found, limit, ({ number }) => encodeCursor([number]));
+    const page = await pageNewestFirst(request, (before, limit) => automations.list(tenantId, before, limit));
     const latest = await runs.latest(
       tenantId,
-      items.map(({ id }) => id),
+      page.items.map(({ id }) => id),
     );
-    const views = await Promise.all(items.map((automation) => this.#view(automation, latest.get(automation.id) ?? null, call)));
-    return { status: 200, body: { items: views, nextCursor } } as const;
+    return listed(page, (automation) => this.#view(automation, latest.get(automation.id) ?? null, call));
   }
 
   async create({ body }: rest.AutomationsCreateInput, call: Call) {
@@ -76,9 +74,12 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     };
     const answer = this.#created(automation, await this.#webhookUrl(automation, call), time);
     const statements = insertAutomation(automation, LIMITS.automations, call.origin);
-    await this.#transact(call, [...statements, ...call.keepAnswer(this.#created(automation, null, time), answer)], () => {
-      throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.automations} automations already. Delete one first.`);
-    });
+    await this.#transact(call, [...statements, ...call.keepAnswer(this.#created(automation, null, time), answer)]).catch(
+      (error: unknown) => {
+        if (!isConditionFailure(error)) throw error;
+        throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.automations} automations already. Delete one first.`);
+      },
+    );
     return answer;
   }
 
@@ -93,50 +94,53 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return this.#versioned(automation, call);
   }
 
-  async update({ automationId, ifMatch, body }: rest.AutomationsUpdateInput, call: Call) {
-    const automation = await this.#find(automationId, call);
-    const { now } = this.#options;
-    const { tenantId } = call.membership;
-    requireOwn(automation, call.membership);
-    requireActing(call.membership);
-    checkIfMatch(versionsIn(ifMatch), etagOf(automation.version), "The automation");
-    const { name = automation.name, webhookSecret, ...given } = body;
-    const definition = merged(automation.definition, { ...without(given), ...given });
-    await checkDefinition(definition, given, tenantId, this.#options);
-    await checkCostLimit(definition, automation.definition, tenantId, this.#options);
-    const { triggers, session, agentType, projectId } = automation.definition;
-    const keepsSession = definition.session === session && definition.agentType === agentType && definition.projectId === projectId;
-    const time = now();
-    const change: AutomationChange = {
-      name,
-      definition,
-      secrets: await this.#secretsOf({ ...automation, definition }, webhookSecret, tenantId),
-      sessionId: keepsSession ? automation.sessionId : null,
-      anchor: isDeepStrictEqual(definition.triggers, triggers) ? automation.anchor : time,
-    };
-    await this.#transact(call, updateAutomation(automation, change, "automation.changed", time, call.origin));
-    return this.#versioned(await this.#find(automationId, call), call);
+  update({ automationId, body, ...preconditions }: rest.AutomationsUpdateInput, call: Call) {
+    return retryOnConflict(async () => {
+      const automation = await this.#find(automationId, call);
+      const { now } = this.#options;
+      const { tenantId } = call.membership;
+      requireOwn(automation, call.membership);
+      requireActing(call.membership);
+      checkPreconditions(preconditions, automation.version, "automation");
+      const { name = automation.name, webhookSecret, ...given } = body;
+      const definition = merged(automation.definition, { ...without(given), ...given });
+      await checkDefinition(definition, given, tenantId, this.#options);
+      await checkCostLimit(definition, automation.definition, tenantId, this.#options);
+      const { triggers, session, agentType, projectId } = automation.definition;
+      const keepsSession = definition.session === session && definition.agentType === agentType && definition.projectId === projectId;
+      const time = now();
+      const change: AutomationChange = {
+        name,
+        definition,
+        secrets: await this.#secretsOf({ ...automation, definition }, webhookSecret, tenantId),
+        sessionId: keepsSession ? automation.sessionId : null,
+        anchor: isDeepStrictEqual(definition.triggers, triggers) ? automation.anchor : time,
+      };
+      await this.#transact(call, updateAutomation(automation, change, "automation.changed", time, call.origin));
+      return this.#versioned(await this.#find(automationId, call), call);
+    });
   }
 
-  async delete({ automationId, ifMatch }: rest.AutomationsDeleteInput, call: Call) {
-    const automation = await this.#find(automationId, call);
-    requireControl(automation, call.membership);
-    checkIfMatch(versionsIn(ifMatch), etagOf(automation.version), "The automation");
-    const open = await this.#options.runs.open(call.membership.tenantId, { automationId: automation.id });
-    const cancelled = open.flatMap((run) => cancelRun(run, this.#options.now(), call.origin));
-    await this.#transact(call, [...cancelled, ...deleteAutomation(automation, call.origin)]);
-    return { status: 204 } as const;
+  delete({ automationId, ...preconditions }: rest.AutomationsDeleteInput, call: Call) {
+    return retryOnConflict(async () => {
+      const automation = await this.#find(automationId, call);
+      requireControl(automation, call.membership);
+      checkPreconditions(preconditions, automation.version, "automation");
+      const open = await this.#options.runs.open(call.membership.tenantId, { automationId: automation.id });
+      const cancelled = open.flatMap((run) => cancelRun(run, this.#options.now(), call.origin));
+      await this.#transact(call, [...cancelled, ...deleteAutomation(automation, call.origin)]);
+      return { status: 204 } as const;
+    });
   }
 
-  async run({ automationId }: rest.AutomationsRunInput, call: Call) {
+  run({ automationId }: rest.AutomationsRunInput, call: Call) {
     const { runs, now } = this.#options;
-    const automation = await this.#find(automationId, call);
-    requireOwn(automation, call.membership);
-    requireActing(call.membership);
-    const { tenantId } = call.membership;
     const id = uuidv7();
-    for (;;) {
-      const open = await runs.open(tenantId, { automationId: automation.id });
+    return retryOnConflict(async () => {
+      const automation = await this.#find(automationId, call);
+      requireOwn(automation, call.membership);
+      requireActing(call.membership);
+      const open = await runs.open(call.membership.tenantId, { automationId });
       const isSkipped = open.length >= mostOpenRuns(automation.definition);
       const time = now();
       const statements = addRun(automation, { id, cause: "user", plannedAt: time }, time, call.origin);
@@ -148,36 +152,41 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const answer = { status: 202, body: toRun(run) } as const;
       // Another run may have begun or ended in the meantime.
       const asExpected = expectRuns(1, id, run.status);
-      const isDone = await this.#transact(call, [...statements, asExpected, ...call.keepAnswer(answer)], () => false);
-      if (isDone) return answer;
-      await this.#find(automationId, call);
-    }
+      await this.#transact(call, [...statements, asExpected, ...call.keepAnswer(answer)]);
+      return answer;
+    });
   }
 
-  async pause({ automationId }: rest.AutomationsPauseInput, call: Call) {
-    const automation = await this.#find(automationId, call);
-    requireControl(automation, call.membership);
-    return this.#setState(automation, "paused", call);
+  pause({ automationId }: rest.AutomationsPauseInput, call: Call) {
+    return retryOnConflict(async () => {
+      const automation = await this.#find(automationId, call);
+      requireControl(automation, call.membership);
+      return this.#setState(automation, "paused", call);
+    });
   }
 
-  async resume({ automationId }: rest.AutomationsResumeInput, call: Call) {
-    const automation = await this.#find(automationId, call);
-    requireOwn(automation, call.membership);
-    requireActing(call.membership);
-    return this.#setState(automation, "active", call);
+  resume({ automationId }: rest.AutomationsResumeInput, call: Call) {
+    return retryOnConflict(async () => {
+      const automation = await this.#find(automationId, call);
+      requireOwn(automation, call.membership);
+      requireActing(call.membership);
+      return this.#setState(automation, "active", call);
+    });
   }
 
-  async rotateUrl({ automationId }: rest.AutomationsRotateUrlInput, call: Call) {
-    const { webhooks, now } = this.#options;
-    const { tenantId } = call.membership;
-    const automation = await this.#find(automationId, call);
-    requireOwn(automation, call.membership);
-    requireActing(call.membership);
-    if (!hasWebhook(automation.definition)) throw new GatewayError("CONFLICT", "The automation has no webhook trigger.");
-    const known = await webhooks.open(tenantId, automation);
-    const secrets = await webhooks.seal(tenantId, automation.id, { ...known, path: newToken() });
-    await this.#transact(call, updateAutomation(automation, { secrets }, "automation.changed", now(), call.origin));
-    return { status: 200, body: (await this.#versioned(await this.#find(automation.id, call), call)).body } as const;
+  rotateUrl({ automationId }: rest.AutomationsRotateUrlInput, call: Call) {
+    return retryOnConflict(async () => {
+      const { webhooks, now } = this.#options;
+      const { tenantId } = call.membership;
+      const automation = await this.#find(automationId, call);
+      requireOwn(automation, call.membership);
+      requireActing(call.membership);
+      if (!hasWebhook(automation.definition)) throw new GatewayError("CONFLICT", "The automation has no webhook trigger.");
+      const known = await webhooks.open(tenantId, automation);
+      const secrets = await webhooks.seal(tenantId, automation.id, { ...known, path: newToken() });
+      await this.#transact(call, updateAutomation(automation, { secrets }, "automation.changed", now(), call.origin));
+      return { status: 200, body: (await this.#versioned(await this.#find(automation.id, call), call)).body } as const;
+    });
   }
 
   async next({ automationId, count }: rest.AutomationsNextInput, call: Call) {
@@ -185,11 +194,10 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return { status: 200, body: plannedRuns(timetableOf(automation), this.#options.now(), count) } as const;
   }
 
-  async runs({ automationId, limit, cursor }: rest.AutomationsRunsInput, call: Call) {
-    const { id } = await this.#find(automationId, call);
-    const found = await this.#options.runs.list(call.membership.tenantId, id, positionOf(cursor), limit + 1);
-    const { items, nextCursor } = paginate(found, limit, ({ number }) => encodeCursor([number]));
-    return { status: 200, body: { items: items.map((run) => toRun(run)), nextCursor } } as const;
+  async runs({ automationId, ...page }: rest.AutomationsRunsInput, call: Call) {
+    await this.#find(automationId, call);
+    const { tenantId } = call.membership;
+    return listed(await pageNewestFirst(page, (before, limit) => this.#options.runs.list(tenantId, automationId, before, limit)), toRun);
   }
 
   async #setState(automation: StoredAutomation, state: "active" | "paused", call: Call) {
@@ -209,14 +217,15 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   async #versioned(automation: StoredAutomation, call: Call) {
     const latest = await this.#options.runs.latest(call.membership.tenantId, [automation.id]);
     const body = await this.#view(automation, latest.get(automation.id) ?? null, call);
-    return { status: 200, headers: { etag: automationEtag(automation.version, body) }, body } as const;
+    // Runs change the body, but not the version.
+    return versioned(`${automation.version}.${hashVersion(body)}`, body);
   }
 
   /** Returns the answer with a new automation, as it is once it waits for its first planned time. */
   #created(automation: StoredAutomation, webhookUrl: string | null, now: number) {
     const [slot] = nextSlots(timetableOf(automation), now, 1);
     const body = toAutomation({ ...automation, nextAt: slot?.time ?? null }, null, webhookUrl);
-    return { status: 201, headers: { location: `/api/v1/automations/${automation.id}`, etag: automationEtag(1, body) }, body } as const;
+    return created(`automations/${automation.id}`, `1.${hashVersion(body)}`, body);
   }
 
   async #view(automation: StoredAutomation, lastRun: StoredRun | null, call: Call): Promise<Automation> {
@@ -250,20 +259,9 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return webhooks.seal(tenantId, automation.id, { path: known?.path ?? newToken(), ...omitUndefined({ signing }) });
   }
 
-  /** @param rejected called if a condition of the statements is not met. By default, another request has changed the automation. */
-  async #transact<T = never>(call: Call, statements: readonly Statement[], refused: () => T = changedMeanwhile): Promise<T | true> {
-    try {
-      await this.#options.storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, statements);
-      return true;
-    } catch (error) {
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
-      return refused();
-    }
+  #transact({ membership: { tenantId } }: Call, statements: readonly Statement[]): Promise<unknown> {
+    return this.#options.storage.transact({ kind: "registry", tenantId }, statements);
   }
-}
-
-function changedMeanwhile(): never {
-  throw new GatewayError("VERSION_CONFLICT", "The automation changed in the meantime. Read again and retry.");
 }
 
 function plannedRuns(timetable: Timetable, now: number, count: number): PlannedRuns {
@@ -288,8 +286,4 @@ function without({ prompt, steps }: Pick<AutomationPatch, "prompt" | "steps">): 
 function merged(definition: Definition, patch: { readonly [Name in keyof Definition]?: Definition[Name] | null | undefined }): Definition {
   const changed = Object.entries({ ...definition, ...omitUndefined(patch) }).filter(([, value]) => value !== null);
   return Object.fromEntries(changed) as unknown as Definition;
-}
-
-function positionOf(cursor: string | undefined): number {
-  return cursor === undefined ? Number.MAX_SAFE_INTEGER : decodeCursor<[number]>(cursor, ["number"])[0];
 }

@@ -1,6 +1,4 @@
-import { createHash } from "node:crypto";
 import type { Automation, RecordedRun } from "../../../generated/gateway/types.ts";
-import { etagOf } from "../../core/request/etag.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { toSteps } from "./steps/present-step.ts";
 import type { StoredStep } from "./steps/stored-step.ts";
@@ -49,17 +47,6 @@ export function toRun(run: StoredRun, steps?: readonly StoredStep[]): RecordedRu
     ...(cost === null ? {} : { cost }),
     ...(error === null ? {} : { error }),
   };
-}
-
-/** Returns the ETag of an automation: its version, and behind a point a hash that also changes with its runs. */
-export function automationEtag(version: number, view: Automation): string {
-  const hash = createHash("sha256").update(JSON.stringify(view)).digest("base64url").slice(0, 12);
-  return `"${version}.${hash}"`;
-}
-
-/** Returns the part of `If-Match` that a change depends on: the versions, without the hashes. */
-export function versionsIn(ifMatch: string | undefined): string | undefined {
-  return ifMatch?.replace(/"(\d+)\.[^"]*"/g, (_, version: string) => etagOf(Number(version)));
 }
 
 function instant(time: number): string {

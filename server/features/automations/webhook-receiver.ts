@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../core/security/signature-schemes.ts";
@@ -77,7 +77,7 @@ export class WebhookReceiver {
     try {
       await this.#options.storage.transact({ kind: "registry", tenantId }, [...addRun(automation, run, run.plannedAt), ...isAccepted]);
     } catch (error) {
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      if (!isConditionFailure(error)) throw error;
       const message = `The automation has ${OPEN_RUNS} runs that have not ended. Deliver the request again later.`;
       throw new GatewayError("RATE_LIMITED", message, { retryAfterMs: RETRY_AFTER_MS });
     }

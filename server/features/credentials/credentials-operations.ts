@@ -1,8 +1,8 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Credential } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkIfMatch } from "../../core/request/etag.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
 import { actorOf } from "../settings/actor.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
 import type { TenantsRotation } from "./tenants-rotation.ts";
@@ -31,38 +31,27 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
   }
 
   async read({ name }: rest.CredentialsReadInput, { membership }: Call) {
-    const record = await this.#options.credentials.read(membership.tenantId, name);
-    if (record === null) throw noCredential();
-    return { status: 200, headers: { etag: etagOf(record) }, body: this.#view(record) } as const;
+    const record = found(await this.#options.credentials.read(membership.tenantId, name), "credential");
+    return versioned(record.revision, this.#view(record));
   }
 
-  async write({ name, body, ifMatch, ifNoneMatch }: rest.CredentialsWriteInput, { membership }: Call) {
+  async write({ name, body, ...preconditions }: rest.CredentialsWriteInput, { membership }: Call) {
     const { value } = body;
     if (value.includes("\0")) throw invalidField("/value", "must not contain null characters");
     const { record, isNew } = await this.#options.credentials.write(membership.tenantId, name, value, {
       userId: membership.userId,
       actor: actorOf(membership),
-      check: (current) => {
-        if (current === null && ifMatch !== undefined) throw new GatewayError("VERSION_CONFLICT", "The credential no longer exists.");
-        if (current !== null && ifNoneMatch?.trim() === "*") {
-          throw new GatewayError("PRECONDITION_FAILED", "The credential exists already.");
-        }
-        if (current !== null) checkIfMatch(ifMatch, etagOf(current), "The credential");
-      },
+      check: (current) => checkPreconditions(preconditions, current?.revision ?? null, "credential"),
     });
-    const headers = { etag: etagOf(record) };
-    if (!isNew) return { status: 200, headers, body: this.#view(record) } as const;
-    return { status: 201, headers: { ...headers, location: `/api/v1/credentials/${name}` }, body: this.#view(record) } as const;
+    const view = this.#view(record);
+    return isNew ? created(`credentials/${name}`, record.revision, view) : versioned(record.revision, view);
   }
 
-  async delete({ name, ifMatch }: rest.CredentialsDeleteInput, { membership }: Call) {
+  async delete({ name, ...preconditions }: rest.CredentialsDeleteInput, { membership }: Call) {
     await this.#options.credentials.delete(membership.tenantId, name, {
       userId: membership.userId,
       actor: actorOf(membership),
-      check: (current) => {
-        if (current === null) throw noCredential();
-        checkIfMatch(ifMatch, etagOf(current), "The credential");
-      },
+      check: (current) => checkPreconditions(preconditions, found(current, "credential").revision, "credential"),
     });
     return { status: 204 } as const;
   }
@@ -79,12 +68,4 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
     const lastUse = lastUsedAt === null ? {} : { lastUsedAt: new Date(lastUsedAt).toISOString() };
     return { name, usedBy: this.#options.usersOf(name), ...lastUse, updatedAt, updatedBy };
   }
-}
-
-function etagOf({ revision }: CredentialRecord): string {
-  return `"${revision}"`;
-}
-
-function noCredential(): GatewayError {
-  return new GatewayError("NOT_FOUND", "The credential does not exist.");
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Entry } from "#concordance-client";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import type { SealedRecords } from "../../core/security/sealed-record.ts";
 import type { SealedSecrets, SecretOwner } from "../../core/security/sealed-secrets.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
@@ -47,8 +47,6 @@ export interface CredentialsOptions {
 
 /** Time between two writes of the last use, in ms. */
 const USE_INTERVAL_MS = 300_000;
-/** Number of attempts to change a credential that is encrypted again meanwhile. */
-const ATTEMPTS = 10;
 /** Actor recorded in the store for changes that no user makes. */
 const GATEWAY_ACTOR = "gateway";
 
@@ -94,7 +92,7 @@ export class Credentials {
           await tenant.set(namespace, entry.key, { ...storedIn(entry), sealed }, { cas: entry.version, actor: GATEWAY_ACTOR });
           return true;
         } catch (error) {
-          if (error instanceof GatewayError && error.code === "VERSION_CONFLICT") return false;
+          if (isWriteConflict(error)) return false;
           throw error;
         }
       },
@@ -152,22 +150,18 @@ export class Credentials {
   }
 
   /** Changes the current version of a credential. Returns that version. */
-  async #change(
+  #change(
     tenantId: string,
     name: string,
     { check }: CredentialChange,
     write: (current: Versioned | null) => Promise<void>,
   ): Promise<Versioned | null> {
-    for (let attempt = 1; ; attempt += 1) {
+    return retryOnConflict(async () => {
       const current = await this.#read(tenantId, name);
       check(current?.record ?? null);
-      try {
-        await write(current);
-        return current;
-      } catch (error) {
-        if (!(error instanceof GatewayError) || error.code !== "VERSION_CONFLICT" || attempt === ATTEMPTS) throw error;
-      }
-    }
+      await write(current);
+      return current;
+    });
   }
 
   async #read(tenantId: string, name: string): Promise<Versioned | null> {

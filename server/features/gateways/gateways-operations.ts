@@ -5,7 +5,7 @@ import { platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { keyInCursor, listed, pageByKey, paginate } from "../../core/request/paging.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
 import { type GatewayRegister, keyOf, type RegisteredGateway, type TakeoverPosition } from "./gateway-register.ts";
 
@@ -24,14 +24,9 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor }: rest.GatewaysListInput) {
-    const after = textIn(cursor);
-    const orderOf = ({ name, id }: RegisteredGateway) => `${name} ${id}`;
-    const gateways = (await this.#options.register.gateways())
-      .filter((gateway) => orderOf(gateway) > after)
-      .sort((one, other) => (orderOf(one) < orderOf(other) ? -1 : 1));
-    const page = paginate(gateways, limit, (gateway) => encodeCursor([orderOf(gateway)]));
-    return { status: 200, body: { ...page, items: await Promise.all(page.items.map((gateway) => this.#statusOf(gateway))) } } as const;
+  async list(request: rest.GatewaysListInput) {
+    const page = pageByKey(request, await this.#options.register.gateways(), ({ name, id }) => `${name} ${id}`);
+    return listed(page, (gateway) => this.#statusOf(gateway));
   }
 
   async read({ gatewayId }: rest.GatewaysReadInput) {
@@ -56,7 +51,7 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
   }
 
   async listClaims({ limit, cursor, gatewayId, kind }: rest.GatewaysListClaimsInput) {
-    const query = { gatewayId: gatewayId?.toLowerCase(), kind, after: textIn(cursor), limit: limit + 1 };
+    const query = { gatewayId, kind, after: keyInCursor(cursor), limit: limit + 1 };
     return { status: 200, body: paginate(await this.#options.register.claims(query), limit, cursorOfClaim) } as const;
   }
 
@@ -68,13 +63,13 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
   }
 
   async listMoves({ gatewayId, limit, cursor }: rest.GatewaysListMovesInput) {
-    const moves = await this.#options.register.moves(gatewayId.toLowerCase(), { after: textIn(cursor), limit: limit + 1 });
+    const moves = await this.#options.register.moves(gatewayId, { after: keyInCursor(cursor), limit: limit + 1 });
     if (moves === null) throw new GatewayError("NOT_FOUND", "No gateway has this ID, or it has ended long ago.");
     return { status: 200, body: paginate(moves, limit, cursorOfClaim) } as const;
   }
 
   async #find(gatewayId: string): Promise<RegisteredGateway> {
-    const gateway = (await this.#options.register.gateways()).find(({ id }) => id === gatewayId.toLowerCase());
+    const gateway = (await this.#options.register.gateways()).find(({ id }) => id === gatewayId);
     if (gateway === undefined) throw new GatewayError("NOT_FOUND", "No running gateway has this ID. It may have ended.");
     return gateway;
   }
@@ -83,11 +78,6 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
     const runningTurns = await this.#options.register.runningTurns(gateway);
     return runningTurns === null ? gateway : { ...gateway, runningTurns };
   }
-}
-
-/** Returns the text in a cursor; empty without one. */
-function textIn(cursor: string | undefined): string {
-  return cursor === undefined ? "" : decodeCursor<[string]>(cursor, ["string"])[0];
 }
 
 function cursorOfClaim(claim: { kind: string; id: string }): string {

@@ -1,14 +1,13 @@
-import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Export, Import } from "../../../generated/gateway/types.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { canonicalId } from "../../core/request/authorize.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { listed, type PageRequest, pageByOffset, pageNewestFirst } from "../../core/request/paging.ts";
+import { created, found, versioned } from "../../core/request/resource.ts";
 import type { EntryDraft } from "../../core/storage/journal-entry.ts";
 import { importReader, requesterOf, requireExporting, requireImporting } from "./transfer-access.ts";
 import type { TransferServices } from "./transfer-services.ts";
@@ -28,26 +27,21 @@ class TransfersOperations<View extends Export | Import> {
     this.#store = new TransferStore(options.storage);
   }
 
-  async list({ limit, cursor }: rest.ExportsListInput, { membership: { tenantId, userId } }: Call) {
-    const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
-    const rows = await this.#store.list(tenantId, userId, this.#direction, before, limit + 1);
-    const { items, nextCursor } = paginate(rows, limit, ({ number }) => encodeCursor([number]));
-    return { status: 200, body: { items: items.map((row) => toTransfer<View>(row)), nextCursor } } as const;
+  async list(request: rest.ExportsListInput, { membership: { tenantId, userId } }: Call) {
+    const page = await pageNewestFirst(request, (before, limit) => this.#store.list(tenantId, userId, this.#direction, before, limit));
+    return listed(page, toTransfer<View>);
   }
 
   /** @throws GatewayError NOT_FOUND */
   protected async find(id: string, { membership: { tenantId, userId } }: Call) {
-    const row = await this.#store.read(tenantId, userId, this.#direction, canonicalId(id));
-    if (row === null) throw new GatewayError("NOT_FOUND", `The ${this.#direction} does not exist.`);
-    const body = toTransfer<View>(row);
-    return { status: 200, headers: { etag: etagOf(body) }, body } as const;
+    const body = toTransfer<View>(found(await this.#store.read(tenantId, userId, this.#direction, id), this.#direction));
+    return versioned(hashVersion(body), body);
   }
 
-  protected async problemsOf(id: string, { limit, cursor }: rest.ExportsListInput, call: Call) {
-    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
-    const { body } = await this.find(id, call);
-    const problems = await this.#store.problems(call.membership.tenantId, body.id, offset, limit + 1);
-    return { status: 200, body: paginate(problems, limit, () => encodeCursor([offset + limit])) } as const;
+  protected async problemsOf(id: string, page: PageRequest, call: Call) {
+    await this.find(id, call);
+    const { tenantId } = call.membership;
+    return { status: 200, body: await pageByOffset(page, (offset, limit) => this.#store.problems(tenantId, id, offset, limit)) } as const;
   }
 
   /** @throws GatewayError CONFLICT */
@@ -59,10 +53,10 @@ class TransfersOperations<View extends Export | Import> {
       ...{ id, number: 0, state: "queued", input: JSON.stringify(input), progress: 0, created_at: now() },
       ...{ result: null, message: null, error: null, ended_at: null },
     });
-    const answer = { status: 201, headers: { location: `/api/v1/${path}`, etag: etagOf(body) }, body } as const;
+    const answer = created(path, hashVersion(body), body);
     const statements = [...addTransfer(this.#direction, id, input, entryOf(path)), ...call.keepAnswer(answer)];
     await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, statements).catch((error: unknown) => {
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `You have ${LIMITS.openTransfers} exports and imports that have not ended. Wait, or cancel one.`);
     });
     return answer;
@@ -79,7 +73,7 @@ export class ExportsOperations extends TransfersOperations<Export> implements re
     requireExporting(call.membership, what);
     if (what === "session" && sessionId === undefined) throw invalidField("/sessionId", 'is required if what is "session"');
     if (what !== "session" && sessionId !== undefined) throw invalidField("/sessionId", 'must be omitted unless what is "session"');
-    const data = sessionId === undefined ? { what } : { what, sessionId: canonicalId(sessionId) };
+    const data = sessionId === undefined ? { what } : { what, sessionId };
     if (data.sessionId !== undefined) await this.options.directory.find(call.membership.tenantId, data.sessionId);
     const input = { ...data, by: requesterOf(call, Date.now()) };
     return this.start(input, (subject) => ({ type: "export.created", subject, data, before: null, after: data }), call);
@@ -120,8 +114,4 @@ export class ImportsOperations extends TransfersOperations<Import> implements re
   problems({ importId, ...page }: rest.ImportsProblemsInput, call: Call) {
     return this.problemsOf(importId, page, call);
   }
-}
-
-function etagOf(view: Export | Import): string {
-  return `"${createHash("sha256").update(JSON.stringify(view)).digest("base64url").slice(0, 22)}"`;
 }

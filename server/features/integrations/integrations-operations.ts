@@ -1,9 +1,8 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Integration } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
-import { etagOf } from "../../core/request/etag.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { listed, pageByKey } from "../../core/request/paging.ts";
+import { versioned } from "../../core/request/resource.ts";
 import type { IntegrationStore, StoredConnection } from "./integration-store.ts";
 import type { IntegrationsService } from "./integrations-service.ts";
 
@@ -17,13 +16,10 @@ export class IntegrationsOperations implements rest.IntegrationsOperations<Call>
     this.#store = store;
   }
 
-  async list({ limit, cursor }: rest.IntegrationsListInput, { membership: { tenantId } }: Call) {
-    const [after] = cursor === undefined ? [""] : decodeCursor<[string]>(cursor, ["string"]);
-    const names = this.#integrations.names.filter((name) => name > after);
-    const page = paginate(names, limit, (name) => encodeCursor([name]));
+  async list(request: rest.IntegrationsListInput, { membership: { tenantId } }: Call) {
+    const page = pageByKey(request, this.#integrations.names, (name) => name);
     const connections = new Map((await this.#store.list(tenantId)).map((connection) => [connection.name, connection]));
-    const items = page.items.map((name) => viewOf(name, connections.get(name) ?? null));
-    return { status: 200, body: { items, nextCursor: page.nextCursor } } as const;
+    return listed(page, (name) => viewOf(name, connections.get(name) ?? null));
   }
 
   async read({ integration: name }: rest.IntegrationsReadInput, call: Call) {
@@ -31,19 +27,19 @@ export class IntegrationsOperations implements rest.IntegrationsOperations<Call>
     return this.#versioned(name, call);
   }
 
-  async write({ integration: name, ifMatch, body }: rest.IntegrationsWriteInput, call: Call) {
-    await this.#integrations.connect(name, body, ifMatch, call);
+  async write({ integration: name, body, ...preconditions }: rest.IntegrationsWriteInput, call: Call) {
+    await this.#integrations.connect(name, body, preconditions, call);
     return this.#versioned(name, call);
   }
 
-  async delete({ integration: name, ifMatch }: rest.IntegrationsDeleteInput, call: Call) {
-    await this.#integrations.disconnect(name, ifMatch, call);
+  async delete({ integration: name, ...preconditions }: rest.IntegrationsDeleteInput, call: Call) {
+    await this.#integrations.disconnect(name, preconditions, call);
     return { status: 204 } as const;
   }
 
   async #versioned(name: string, { membership: { tenantId } }: Call) {
     const connection = await this.#store.read(tenantId, name);
-    return { status: 200, headers: { etag: etagOf(connection?.version ?? 0) }, body: viewOf(name, connection) } as const;
+    return versioned(connection?.version ?? 0, viewOf(name, connection));
   }
 }
 

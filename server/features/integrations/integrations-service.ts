@@ -1,7 +1,7 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
@@ -79,13 +79,13 @@ export class IntegrationsService {
   }
 
   /** Connects a service, or changes its connection. */
-  async connect(name: string, body: NewIntegration, ifMatch: string | undefined, call: Call): Promise<void> {
+  async connect(name: string, body: NewIntegration, preconditions: Preconditions, call: Call): Promise<void> {
     const { store, now } = this.#options;
     const { tenantId, userId } = call.membership;
     const integration = this.find(name);
     await this.#changes.run(`${tenantId}/${name}`, async () => {
       const existing = await store.read(tenantId, name);
-      checkIfMatch(ifMatch, etagOf(existing?.version ?? 0), "The integration");
+      checkPreconditions(preconditions, existing?.version ?? 0, "integration");
       const connection = await this.#merged(tenantId, integration, body, existing);
       const account = await integration.check(connection, tenantId, call.membership);
       await store.write(tenantId, { name, ...connection }, account, existing, { origin: call.origin, userId, now: now() });
@@ -95,14 +95,14 @@ export class IntegrationsService {
   }
 
   /** Disconnects a service. @throws GatewayError NOT_FOUND, VERSION_CONFLICT */
-  async disconnect(name: string, ifMatch: string | undefined, call: Call): Promise<void> {
+  async disconnect(name: string, preconditions: Preconditions, call: Call): Promise<void> {
     const { store } = this.#options;
     const { tenantId } = call.membership;
     const integration = this.find(name);
     await this.#changes.run(`${tenantId}/${name}`, async () => {
       const existing = await store.read(tenantId, name);
       if (existing === null) throw new GatewayError("NOT_FOUND", "The service is not connected.");
-      checkIfMatch(ifMatch, etagOf(existing.version), "The integration");
+      checkPreconditions(preconditions, existing.version, "integration");
       await store.delete(tenantId, existing, call.origin);
       this.#failures.delete(`${tenantId}/${name}`);
       if (this.#holders === null) void integration.changed?.(tenantId, null);

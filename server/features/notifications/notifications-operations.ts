@@ -2,8 +2,8 @@ import { randomUUID } from "node:crypto";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { NotificationChannel, NotificationSettings } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkIfMatch, etagOf, isConditional } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkPreconditions, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { actorOf } from "../settings/actor.ts";
@@ -43,21 +43,18 @@ export class NotificationsOperations implements rest.NotificationsOperations<Cal
 
   async read(_input: rest.NotificationsReadInput, { membership: { tenantId, userId } }: Call) {
     const { settings, version } = await this.#options.settings.read(tenantId, userId);
-    return { status: 200, headers: { etag: etagOf(version) }, body: settings } as const;
+    return versioned(version, settings);
   }
 
-  async replace({ body, ifMatch }: rest.NotificationsReplaceInput, { membership }: Call) {
+  async replace({ body, ...preconditions }: rest.NotificationsReplaceInput, { membership }: Call) {
     const { settings, isPermitted } = this.#options;
     const { tenantId, userId } = membership;
     checkSettings(body, isPermitted);
-    let cas: number | undefined;
-    if (isConditional(ifMatch)) {
+    return retryOnConflict(async () => {
       const { version } = await settings.read(tenantId, userId);
-      checkIfMatch(ifMatch, etagOf(version), "The notification settings");
-      cas = version;
-    }
-    const version = await settings.write(tenantId, userId, body, actorOf(membership), cas);
-    return { status: 200, headers: { etag: etagOf(version) }, body: complete(body) } as const;
+      checkPreconditions(preconditions, version, "notification settings");
+      return versioned(await settings.write(tenantId, userId, body, actorOf(membership), version), complete(body));
+    });
   }
 
   async channels(_input: rest.NotificationsChannelsInput, { membership }: Call) {

@@ -4,9 +4,9 @@ import type { NewRoom, RoomPatch } from "../../../generated/gateway/types.ts";
 import { RoomError } from "../../../packages/rooms/src/core/room-error.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { settingsProblems } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
@@ -48,17 +48,17 @@ export class RoomChanges {
     }
   }
 
-  update(id: string, patch: RoomPatch, ifMatch: string | undefined): Promise<RecordedDefinition> {
+  update(id: string, patch: RoomPatch, preconditions: Preconditions): Promise<RecordedDefinition> {
     return this.#change(id, (current) => {
-      this.#authorize(current, ifMatch);
+      this.#authorize(current, preconditions);
       const fields = Object.entries({ ...current.record, ...omitUndefined(patch) }).filter(([, value]) => value !== null);
       return this.#checked(current.record, Object.fromEntries(fields) as unknown as RoomSettings);
     });
   }
 
-  async delete(id: string, ifMatch: string | undefined): Promise<void> {
+  async delete(id: string, preconditions: Preconditions): Promise<void> {
     this.#checkStored(id);
-    await this.#tenant.stored.delete(id, userOf(this.#caller), (current) => this.#authorize(current, ifMatch));
+    await this.#tenant.stored.delete(id, userOf(this.#caller), (current) => this.#authorize(current, preconditions));
   }
 
   /** Adds a user to the members of a room, and notifies them. */
@@ -108,11 +108,11 @@ export class RoomChanges {
   }
 
   /** @throws GatewayError FORBIDDEN, VERSION_CONFLICT */
-  #authorize(current: RecordedDefinition, ifMatch?: string): void {
+  #authorize(current: RecordedDefinition, preconditions: Preconditions = {}): void {
     this.#checkVisible(current);
     requirePermission(this.#caller, "room:create");
     if (current.createdBy !== this.#caller.userId) requirePermission(this.#caller, "room:manage", "The room belongs to another user. ");
-    checkIfMatch(ifMatch, etagOf(current.version), "The room");
+    checkPreconditions(preconditions, current.version, "room");
   }
 
   #checked(before: RoomRecord, fields: RoomSettings): RoomRecord {

@@ -1,10 +1,9 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
-import { etagOf } from "../../core/request/etag.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { listed, pageByKey } from "../../core/request/paging.ts";
+import { created, versioned } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
@@ -37,33 +36,35 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
 
   list(request: rest.RoomsListInput, call: Call) {
     return this.#in(call, async ({ rooms }) => {
-      const { items, nextCursor } = pageById(rooms.list(userOf(call.membership)), ({ id }) => id, request);
-      return { status: 200, body: { items: items.map(toSummary), nextCursor } } as const;
+      return listed(
+        pageByKey(request, rooms.list(userOf(call.membership)), ({ id }) => id),
+        toSummary,
+      );
     });
   }
 
   create({ body }: rest.RoomsCreateInput, call: Call) {
     return this.#change(call, async (changes) => {
-      const { headers, body: room } = versioned(await changes.create(body, await call.resourceId()));
-      return { status: 201, headers: { ...headers, location: `/api/v1/rooms/${room.id}` }, body: room } as const;
+      const room = await changes.create(body, await call.resourceId());
+      return created(`rooms/${room.id}`, room.version, toResource(room));
     });
   }
 
   read({ roomId }: rest.RoomsReadInput, call: Call) {
-    return this.#in(call, async ({ rooms }) => versioned(definitionOf(rooms.find(roomId, userOf(call.membership)))));
+    return this.#in(call, async ({ rooms }) => respondWith(definitionOf(rooms.find(roomId, userOf(call.membership)))));
   }
 
-  update({ roomId, body, ifMatch }: rest.RoomsUpdateInput, call: Call) {
-    return this.#change(call, async (changes) => versioned(await changes.update(roomId, body, ifMatch)));
+  update({ roomId, body, ...preconditions }: rest.RoomsUpdateInput, call: Call) {
+    return this.#change(call, async (changes) => respondWith(await changes.update(roomId, body, preconditions)));
   }
 
-  async delete({ roomId, ifMatch }: rest.RoomsDeleteInput, call: Call) {
-    await this.#change(call, (changes) => changes.delete(roomId, ifMatch));
+  async delete({ roomId, ...preconditions }: rest.RoomsDeleteInput, call: Call) {
+    await this.#change(call, (changes) => changes.delete(roomId, preconditions));
     return { status: 204 } as const;
   }
 
   invite({ roomId, userId }: rest.RoomsInviteInput, call: Call) {
-    return this.#change(call, async (changes) => versioned(await changes.invite(roomId, userId)));
+    return this.#change(call, async (changes) => respondWith(await changes.invite(roomId, userId)));
   }
 
   async uninvite({ roomId, userId }: rest.RoomsUninviteInput, call: Call) {
@@ -74,7 +75,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
   participants({ roomId, ...request }: rest.RoomsParticipantsInput, call: Call) {
     return this.#in(call, async (tenant) => {
       const room = tenant.rooms.find(roomId, userOf(call.membership));
-      const page = { ...pageById(room.participants(), ({ userId }) => userId, request), size: room.size };
+      const page = { ...pageByKey(request, room.participants(), ({ userId }) => userId), size: room.size };
       const agents = await this.#options.agents.states(tenant, room);
       return { status: 200, body: agents.length === 0 ? page : { ...page, agents } } as const;
     });
@@ -119,13 +120,6 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
   }
 }
 
-function versioned(definition: RecordedDefinition) {
-  return { status: 200, headers: { etag: etagOf(definition.version) }, body: toResource(definition) } as const;
-}
-
-/** Returns a page of items in the order of their IDs. */
-function pageById<Item>(all: readonly Item[], idOf: (item: Item) => string, { limit, cursor }: { limit: number; cursor?: string }) {
-  const [after = ""] = cursor === undefined ? [] : decodeCursor<[string]>(cursor, ["string"]);
-  const rest = all.filter((item) => idOf(item) > after).sort((one, other) => (idOf(one) < idOf(other) ? -1 : 1));
-  return paginate(rest, limit, (item) => encodeCursor([idOf(item)]));
+function respondWith(definition: RecordedDefinition) {
+  return versioned(definition.version, toResource(definition));
 }

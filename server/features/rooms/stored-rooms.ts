@@ -9,6 +9,7 @@ import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { DefinitionStore } from "../../../packages/rooms/src/core/storage.ts";
 import { currentOrigin } from "../../core/request/current-origin.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { actorOf } from "../settings/actor.ts";
@@ -32,8 +33,6 @@ export interface StoredRoomsOptions {
   readonly warn: (message: string, error: unknown) => void;
 }
 
-/** Number of attempts to apply a change that conflicts with those of other gateways. */
-const ATTEMPTS = 10;
 /** Delay before the rooms are read again after a failure, in ms. */
 const RETRY_MS = 1000;
 
@@ -79,7 +78,7 @@ export class StoredRooms implements DefinitionStore {
       try {
         await this.#apply(id, await writeAs(by, (actor) => configuration.set(this.#namespace, id, record, { cas: 0, actor })));
       } catch (error) {
-        if (!isConflict(error)) throw error;
+        if (!isWriteConflict(error)) throw error;
         await this.#read(configuration, id);
         throw new RoomError("ROOM_EXISTS", `Room '${id}' exists already.`);
       }
@@ -120,18 +119,14 @@ export class StoredRooms implements DefinitionStore {
 
   /** Runs a write that depends on the latest state of a room. */
   #basedOn<Result>(id: string, write: (configuration: TenantConfiguration, current: RecordedDefinition) => Promise<Result>) {
-    return this.#inTurn(async (configuration) => {
-      for (let attempt = 1; ; attempt++) {
+    return this.#inTurn((configuration) =>
+      retryOnConflict(async () => {
         await this.#read(configuration, id);
         const current = this.#known.get(id)?.definition;
         if (current === undefined) throw roomNotFound(id);
-        try {
-          return await write(configuration, current);
-        } catch (error) {
-          if (!isConflict(error) || attempt === ATTEMPTS) throw error;
-        }
-      }
-    });
+        return write(configuration, current);
+      }),
+    );
   }
 
   #inTurn<Result>(run: (configuration: TenantConfiguration) => Promise<Result>): Promise<Result> {
@@ -213,9 +208,4 @@ function writeAs<Result>(by: RoomUser | null, write: (actor: string) => Promise<
   if (by === null) return write("gateway");
   const { auth, origin } = by as MemberUser;
   return origin === undefined ? write(actorOf(auth)) : currentOrigin.run(origin, write, actorOf(auth));
-}
-
-/** Whether the store has rejected a write because the entry has changed. */
-function isConflict(error: unknown): boolean {
-  return error instanceof GatewayError && error.code === "VERSION_CONFLICT" && error.data.currentVersion !== undefined;
 }

@@ -1,6 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Permission, SearchFacets } from "../../../generated/gateway/types.ts";
-import { canonicalId } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
@@ -54,8 +53,8 @@ function requestOf(input: rest.SearchSuggestInput, membership: Membership): Quer
     type,
     agentType,
     userId,
-    sessionId: sessionId && canonicalId(sessionId),
-    projectId: projectId && canonicalId(projectId),
+    sessionId,
+    projectId,
     from: timeOf("/from", from),
     to: timeOf("/to", to),
   };

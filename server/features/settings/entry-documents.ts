@@ -1,16 +1,17 @@
-import { createHash } from "node:crypto";
 import type { Entry, EntryAddress, Operation } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
 import { LIMITS as GATEWAY_LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { hashVersion } from "../../core/request/etag.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { checkPreconditions, hasPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 /** All entries of a namespace, as one object. */
 export interface EntryDocument {
   readonly values: Record<string, unknown>;
   /** Derived from all keys and versions. */
-  readonly etag: string;
+  readonly version: string;
 }
 
 const { pattern, minLength, maxBytes } = SCALARS.ConfigKey;
@@ -53,21 +54,23 @@ export function patchOperations(
 /**
  * Changes a document atomically.
  *
- * @param isExpected decides whether the current document may be changed; any may by default. The write fails if the document was
- *   changed since: by another change of the whole, in an entry that is written, or in as many of the others as fit into one batch of
- *   the store. A new entry that `config/*` added, and that is not written here, is not detected.
- * @throws GatewayError VERSION_CONFLICT, INVALID_MESSAGE, CONFIG_UNAVAILABLE
+ * Preconditions detect another change of the whole, of an entry that is written, and of as many of the others as fit into one batch of
+ * the store. They miss a new entry that `config/*` adds meanwhile, unless it is written here.
+ *
+ * @throws GatewayError VERSION_CONFLICT, PRECONDITION_FAILED, INVALID_MESSAGE, CONFIG_UNAVAILABLE
  */
 export async function patchDocument(
   tenant: TenantConfiguration,
   namespace: string,
   operations: readonly Exclude<Operation, { op: "check" }>[],
   actor: string,
-  isExpected?: (current: EntryDocument) => void,
+  preconditions: Preconditions,
 ): Promise<EntryDocument> {
   const guard = { namespace: `${namespace}/${GUARD.below}`, key: GUARD.key };
-  const steps = isExpected === undefined ? operations : await conditional(tenant, namespace, operations, guard, isExpected);
-  if (operations.length > 0) await tenant.batch(withGuard(steps, guard), actor).catch(changedSince);
+  await retryOnConflict(async () => {
+    const steps = hasPreconditions(preconditions) ? await conditional(tenant, namespace, operations, guard, preconditions) : operations;
+    if (operations.length > 0) await tenant.batch(withGuard(steps, guard), actor);
+  });
   return readDocument(tenant, namespace);
 }
 
@@ -76,12 +79,12 @@ async function conditional(
   namespace: string,
   operations: readonly Exclude<Operation, { op: "check" }>[],
   guard: EntryAddress,
-  isExpected: (current: EntryDocument) => void,
+  preconditions: Preconditions,
 ): Promise<readonly Operation[]> {
   // Read the guard first: a later change either shows in the document that is read next, or changes the guard.
   const [changed] = await tenant.readNow([guard]);
   const { entries } = await tenant.contents(namespace, GATEWAY_LIMITS.listBytes);
-  isExpected(documentOf(entries));
+  checkPreconditions(preconditions, documentOf(entries).version, "document");
   const versions = new Map(entries.map(({ key, version }) => [key, version]));
   const writes = operations.map((operation) => ({ ...operation, cas: versions.get(operation.key) ?? 0 }));
   for (const { key } of operations) versions.delete(key);
@@ -97,15 +100,7 @@ function withGuard(operations: readonly Operation[], guard: EntryAddress): reado
 }
 
 function documentOf(entries: readonly Entry[]): EntryDocument {
-  const digest = createHash("sha256").update(JSON.stringify(entries.map(({ key, version }) => [key, version])));
+  const version = hashVersion(entries.map(({ key, version }) => [key, version]));
   // Do not assign properties: a key may be `__proto__`.
-  return { values: Object.fromEntries(entries.map(({ key, value }) => [key, value])), etag: `"${digest.digest("base64url")}"` };
-}
-
-/** Reports a conflict in any entry as a conflict of the whole document. */
-function changedSince(error: unknown): never {
-  if (error instanceof GatewayError && error.code === "VERSION_CONFLICT") {
-    throw new GatewayError("VERSION_CONFLICT", "The entries have changed since they were read. Read them again.");
-  }
-  throw error;
+  return { values: Object.fromEntries(entries.map(({ key, value }) => [key, value])), version };
 }

@@ -1,5 +1,5 @@
 import type { Entry } from "#concordance-client";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isWriteConflict } from "../../core/request/resource.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 /** Location of the records of one kind. Each record is an entry in its own namespace, and is listed in an index. */
@@ -84,6 +84,6 @@ export async function removeRecord(
     // What was written beside it until then. A record that has come back meanwhile keeps its own.
     await tenant.clear(namespace, actor, { except: key, guard: { op: "check", namespace: index, key: id, cas: 0 } });
   } catch (error) {
-    if (!(error instanceof GatewayError) || error.code !== "VERSION_CONFLICT") throw error;
+    if (!isWriteConflict(error)) throw error;
   }
 }

@@ -2,11 +2,11 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Skill } from "../../../generated/gateway/types.ts";
-import { canonicalId, requirePermission } from "../../core/request/authorize.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { checkPreconditions, created, versioned } from "../../core/request/resource.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { contentDisposition } from "../../files/uploads/file-name.ts";
 import { actorOf } from "../settings/actor.ts";
@@ -47,37 +47,35 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
     const { skill, version } = await this.#withUpload(body, (files) =>
       this.#options.skills.create(changeBy(call), call.membership.userId, id, files),
     );
-    const headers = { location: `/api/v1/skills/${skill.id}`, etag: etagOf(version) };
-    return { status: 201, headers, body: seenFromTenant(skill) } as const;
+    return created(`skills/${skill.id}`, version, seenFromTenant(skill));
   }
 
   async read({ skillId }: rest.SkillsReadInput, { membership: { tenantId } }: Call) {
     const { skills } = this.#options;
-    const { skill, version } = await skills.find(tenantId, canonicalId(skillId));
+    const { skill, version } = await skills.find(tenantId, skillId);
     const archive = skills.archiveOf(tenantId, skill);
     const [instructions] = await readPacked(archive, (path) => path === SKILL_FILE);
     const body = { ...seenFromTenant(skill), text: instructions?.content.toString() ?? "", files: await listPacked(archive) };
-    return { status: 200, headers: { etag: etagOf(version) }, body } as const;
+    return versioned(version, body);
   }
 
-  async replace({ skillId, body, ifMatch }: rest.SkillsReplaceInput, call: Call) {
-    const id = canonicalId(skillId);
+  async replace({ skillId, body, ...preconditions }: rest.SkillsReplaceInput, call: Call) {
     // Do not read an upload for nothing.
-    checkVersion(ifMatch)(await this.#options.skills.find(call.membership.tenantId, id));
+    checkPreconditions(preconditions, (await this.#options.skills.find(call.membership.tenantId, skillId)).version, "skill");
     const { skill, version } = await this.#withUpload(body, (files) =>
-      this.#options.skills.replace(changeBy(call), id, files, checkVersion(ifMatch)),
+      this.#options.skills.replace(changeBy(call), skillId, files, preconditions),
     );
-    return { status: 200, headers: { etag: etagOf(version) }, body: seenFromTenant(skill) } as const;
+    return versioned(version, seenFromTenant(skill));
   }
 
-  async delete({ skillId, ifMatch }: rest.SkillsDeleteInput, call: Call) {
-    await this.#options.skills.delete(changeBy(call), canonicalId(skillId), checkVersion(ifMatch));
+  async delete({ skillId, ...preconditions }: rest.SkillsDeleteInput, call: Call) {
+    await this.#options.skills.delete(changeBy(call), skillId, preconditions);
     return { status: 204 } as const;
   }
 
   async content({ skillId }: rest.SkillsContentInput, { membership: { tenantId } }: Call) {
     const { skills } = this.#options;
-    const { skill } = await skills.find(tenantId, canonicalId(skillId));
+    const { skill } = await skills.find(tenantId, skillId);
     const archive = skills.archiveOf(tenantId, skill);
     const headers = {
       "content-disposition": contentDisposition("attachment", `${skill.name}.zip`),
@@ -99,9 +97,9 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
   }
 
   async #enable({ skillId, body }: rest.SkillsEnableInput, call: Call, enabled: boolean | null) {
-    await this.#options.skills.find(call.membership.tenantId, canonicalId(skillId));
+    await this.#options.skills.find(call.membership.tenantId, skillId);
     const scope = await this.#scope(body, call.membership, "write");
-    return { status: 200, body: await this.#options.skills.enable(changeBy(call), canonicalId(skillId), scope, enabled) } as const;
+    return { status: 200, body: await this.#options.skills.enable(changeBy(call), skillId, scope, enabled) } as const;
   }
 
   /**
@@ -118,13 +116,13 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
     if (sessionId !== undefined) {
       if (projectId !== undefined) throw invalidField("/projectId", "must not be given together with sessionId");
       requirePermission(membership, `session:${access}`);
-      const { record } = await this.#options.sessions.find(tenantId, canonicalId(sessionId));
-      return { sessionId: canonicalId(sessionId), ...(record.projectId === null ? {} : { projectId: record.projectId }) };
+      const { record } = await this.#options.sessions.find(tenantId, sessionId);
+      return { sessionId, ...(record.projectId === null ? {} : { projectId: record.projectId }) };
     }
     if (projectId !== undefined) {
       requirePermission(membership, `project:${access}`);
-      if (!(await this.#options.hasProject(tenantId, canonicalId(projectId)))) throw noProject("");
-      return { projectId: canonicalId(projectId) };
+      if (!(await this.#options.hasProject(tenantId, projectId))) throw noProject("");
+      return { projectId };
     }
     if (access === "write") requirePermission(membership, "skill:manage", "The change affects the whole tenant. ");
     return {};
@@ -137,10 +135,6 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
 
 function changeBy({ membership }: Call): SkillChange {
   return { tenantId: membership.tenantId, actor: actorOf(membership) };
-}
-
-function checkVersion(ifMatch: string | undefined): (current: StoredSkill) => void {
-  return ({ version }) => checkIfMatch(ifMatch, etagOf(version), "The skill");
 }
 
 function seenFromTenant(skill: StoredSkill["skill"]): Skill {

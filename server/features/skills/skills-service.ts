@@ -1,6 +1,6 @@
 import { access } from "node:fs/promises";
 import type { Skill } from "../../../generated/gateway/types.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
@@ -27,9 +27,6 @@ export interface SkillChange {
   /** See `actorOf`. */
   readonly actor: string;
 }
-
-/** Number of attempts to apply an unconditional change that conflicts with others. */
-const ATTEMPTS = 10;
 
 /**
  * The skills of all tenants: their records are in the configuration store, their files on the disk. All methods throw GatewayError
@@ -61,9 +58,7 @@ export class SkillsService {
 
   /** @throws GatewayError NOT_FOUND */
   async find(tenantId: string, id: string): Promise<StoredSkill> {
-    const found = await (await this.#skills(tenantId)).find(id);
-    if (found === null) throw new GatewayError("NOT_FOUND", "The skill does not exist.");
-    return found;
+    return found(await (await this.#skills(tenantId)).find(id), "skill");
   }
 
   /** Returns the path of the archive with the files of a skill. */
@@ -86,7 +81,7 @@ export class SkillsService {
         try {
           return { skill, version: await skills.create(skill, actor) };
         } catch (error) {
-          const existing = error instanceof GatewayError && error.code === "VERSION_CONFLICT" ? await skills.find(id) : null;
+          const existing = isWriteConflict(error) ? await skills.find(id) : null;
           if (existing === null) throw error;
           return existing;
         }
@@ -97,28 +92,27 @@ export class SkillsService {
   /**
    * Replaces the files of a skill.
    *
-   * @param check throws if the current version must not be changed
    * @throws GatewayError NOT_FOUND, CONFLICT if another skill has the new name
    */
-  replace(change: SkillChange, id: string, files: SkillFiles, check: (current: StoredSkill) => void): Promise<StoredSkill> {
+  replace(change: SkillChange, id: string, files: SkillFiles, preconditions: Preconditions): Promise<StoredSkill> {
     const { tenantId } = change;
     return this.#changes.run(tenantId, async () => {
       const { skill } = await this.find(tenantId, id);
       return this.#archives.add(tenantId, files, skill.hash, (hash) =>
-        this.#update(change, id, { ...files.header, size: sizeOf(files), hash }, check),
+        this.#update(change, id, { ...files.header, size: sizeOf(files), hash }, preconditions),
       );
     });
   }
 
-  /** Deletes a skill. @param check see `replace` @throws GatewayError NOT_FOUND */
-  delete({ tenantId, actor }: SkillChange, id: string, check: (current: StoredSkill) => void): Promise<void> {
+  /** Deletes a skill. @throws GatewayError NOT_FOUND */
+  delete({ tenantId, actor }: SkillChange, id: string, preconditions: Preconditions): Promise<void> {
     return this.#changes.run(tenantId, async () => {
       const skills = await this.#skills(tenantId);
       const { skill } = await this.find(tenantId, id);
       await this.#archives.changing(tenantId, [skill.hash], () =>
-        this.#retried(async () => {
+        retryOnConflict(async () => {
           const current = await this.find(tenantId, id);
-          check(current);
+          checkPreconditions(preconditions, current.version, "skill");
           await skills.delete(current, actor);
         }),
       );
@@ -168,27 +162,15 @@ export class SkillsService {
     { tenantId, actor }: SkillChange,
     id: string,
     changes: Partial<SkillRecord>,
-    check: (current: StoredSkill) => void = () => undefined,
+    preconditions: Preconditions = {},
   ): Promise<StoredSkill> {
     const skills = await this.#skills(tenantId);
-    return this.#retried(async () => {
+    return retryOnConflict(async () => {
       const current = await this.find(tenantId, id);
-      check(current);
+      checkPreconditions(preconditions, current.version, "skill");
       const skill = { ...current.skill, ...changes, updatedAt: this.#instant() };
       return { skill, version: await skills.replace(current, skill, actor) };
     });
-  }
-
-  /** Repeats a change that another one has overtaken. A check of the version then fails with its own error. */
-  async #retried<T>(change: () => Promise<T>): Promise<T> {
-    for (let attempt = 1; ; attempt += 1) {
-      try {
-        return await change();
-      } catch (error) {
-        const isOvertaken = error instanceof GatewayError && error.code === "VERSION_CONFLICT" && error.data.operation !== undefined;
-        if (!isOvertaken || attempt === ATTEMPTS) throw error;
-      }
-    }
   }
 
   #tenant(tenantId: string): Promise<TenantConfiguration> {

@@ -4,7 +4,7 @@ import { serializeFlagsChanged } from "../../../generated/gateway/serializers.ts
 import type { Flag } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
+import { checkPreconditions, versioned } from "../../core/request/resource.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { enabledFlags, normalizeFlags } from "./flag-rules.ts";
@@ -30,18 +30,18 @@ export class FlagsOperations implements rest.FlagsOperations<Call> {
   }
 
   async read() {
-    return versioned(await this.#options.store.read());
+    return respondWith(await this.#options.store.read());
   }
 
-  write({ ifMatch, body }: rest.FlagsWriteInput, { origin }: Call) {
+  write({ body, ...preconditions }: rest.FlagsWriteInput, { origin }: Call) {
     const { store, changes, now } = this.#options;
     const flags = normalizeFlags(body.flags);
     return changes.run("", async () => {
       const before = await store.read();
-      checkIfMatch(ifMatch, etagOf(before.version), "The flags");
+      checkPreconditions(preconditions, before.version, "flags");
       const after = await store.write(flags, origin, now());
       await this.#announce(before.flags, after.flags);
-      return versioned(after);
+      return respondWith(after);
     });
   }
 
@@ -70,6 +70,6 @@ export class FlagsOperations implements rest.FlagsOperations<Call> {
   }
 }
 
-function versioned({ flags, version }: StoredFlags) {
-  return { status: 200, headers: { etag: etagOf(version) }, body: { flags } } as const;
+function respondWith({ flags, version }: StoredFlags) {
+  return versioned(version, { flags });
 }

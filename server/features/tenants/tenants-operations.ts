@@ -5,10 +5,9 @@ import type { OperatorAuthority } from "../../core/platform/operator-authority.t
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry, platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { listed, pageByKey } from "../../core/request/paging.ts";
+import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
 import { BY_OPERATOR, type Invitations } from "../../identity/people/invitations/invitations.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { enabledFlags } from "./flag-rules.ts";
@@ -43,13 +42,12 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor, state }: rest.TenantsListInput) {
+  async list({ state, ...request }: rest.TenantsListInput) {
     const { store } = this.#options;
-    const [after] = cursor === undefined ? [""] : decodeCursor<[string]>(cursor, ["string"]);
-    const ids = [...(await store.states())].flatMap(([id, has]) => (id > after && (state ?? has) === has ? [id] : []));
-    const page = paginate(ids, limit, (id) => encodeCursor([id]));
+    const ids = [...(await store.states())].flatMap(([id, has]) => ((state ?? has) === has ? [id] : []));
+    const page = pageByKey(request, ids, (id) => id);
     const tenants = (await Promise.all(page.items.map((id) => store.read(id)))).filter((tenant) => tenant !== null);
-    return { status: 200, body: { ...page, items: await Promise.all(tenants.map((tenant) => this.#view(tenant))) } } as const;
+    return listed({ ...page, items: tenants }, (tenant) => this.#view(tenant));
   }
 
   create({ body: { id, name = id, note = "" } }: rest.TenantsCreateInput, call: Call) {
@@ -61,8 +59,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
         throw new GatewayError("CONFLICT", `The tenant ${taken[0]} was purged, and its ID cannot be used again.`);
       if (taken !== undefined) throw new GatewayError("CONFLICT", `The tenant ${taken[0]} exists already. Choose another ID.`);
       const tenant = { ...newTenant(id, now()), name, note };
-      const headers = { location: `/api/v1/tenants/${id}`, etag: etagOf(tenant.version) };
-      const answer = { status: 201, headers, body: await this.#view(tenant) } as const;
+      const answer = created(`tenants/${id}`, tenant.version, await this.#view(tenant));
       const entry = { type: "tenant.created", subject: subjectOf(id), data: {}, before: null, after: { state: tenant.state } } as const;
       await platform.transact([writeTenant(tenant), platformEntry(call.origin, entry, tenant.createdAt), ...call.keepAnswer(answer)]);
       // Its first use creates the registry, too. The directory logs a failure.
@@ -72,13 +69,13 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
   }
 
   async read({ tenantId }: rest.TenantsReadInput) {
-    return this.#versioned(found(await this.#options.store.read(tenantId)));
+    return this.#versioned(found(await this.#options.store.read(tenantId), "tenant"));
   }
 
-  update({ tenantId, ifMatch, body }: rest.TenantsUpdateInput, { origin }: Call) {
+  update({ tenantId, body, ...preconditions }: rest.TenantsUpdateInput, { origin }: Call) {
     const { platform, now } = this.#options;
     return this.#changing(tenantId, async (tenant) => {
-      checkIfMatch(ifMatch, etagOf(tenant.version), "The tenant");
+      checkPreconditions(preconditions, tenant.version, "tenant");
       const { name = tenant.name, note = tenant.note } = body;
       const changed = { ...tenant, name, note, version: tenant.version + 1 };
       const fields = (["name", "note"] as const).filter((field) => changed[field] !== tenant[field]);
@@ -122,7 +119,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
   purge({ tenantId, body }: rest.TenantsPurgeInput, { origin, membership }: Call) {
     const { store, lifecycle, purges, hasAccounts } = this.#options;
     return lifecycle.inTurn(tenantId, async (existing) => {
-      let tenant = found(existing);
+      let tenant = found(existing, "tenant");
       // A repeated request has the name that the first one has removed.
       if (!isPurged(tenant)) {
         if (body.name !== tenant.name) {
@@ -154,14 +151,14 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
   /** Runs a change of a tenant after the earlier ones. @throws GatewayError NOT_FOUND; CONFLICT if its purge has begun */
   #changing<Result>(tenantId: string, change: (tenant: StoredTenant) => Promise<Result>): Promise<Result> {
     return this.#options.lifecycle.inTurn(tenantId, (existing) => {
-      const tenant = found(existing);
+      const tenant = found(existing, "tenant");
       if (isPurged(tenant)) throw new GatewayError("CONFLICT", "The tenant was purged, which cannot be undone.");
       return change(tenant);
     });
   }
 
   async #versioned(tenant: StoredTenant) {
-    return { status: 200, headers: { etag: etagOf(tenant.version) }, body: await this.#view(tenant) } as const;
+    return versioned(tenant.version, await this.#view(tenant));
   }
 
   async #view(tenant: StoredTenant): Promise<Tenant> {
@@ -180,11 +177,6 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       stateChangedAt: new Date(stateChangedAt).toISOString(),
     };
   }
-}
-
-function found(tenant: StoredTenant | null): StoredTenant {
-  if (tenant === null) throw new GatewayError("NOT_FOUND", "The tenant does not exist.");
-  return tenant;
 }
 
 function isPurged({ state }: StoredTenant): boolean {

@@ -2,13 +2,12 @@ import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Webhook, WebhookDelivery } from "../../../generated/gateway/types.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { listed, pageNewestFirst } from "../../core/request/paging.ts";
+import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -40,10 +39,8 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor }: rest.WebhooksListInput, { membership }: Call) {
-    const webhooks = await this.#options.webhooks.list(membership.tenantId, positionOf(cursor), limit + 1);
-    const { items, nextCursor } = paginate(webhooks, limit, cursorOf);
-    return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
+  async list(page: rest.WebhooksListInput, { membership: { tenantId } }: Call) {
+    return listed(await pageNewestFirst(page, (before, limit) => this.#options.webhooks.list(tenantId, before, limit)), toView);
   }
 
   async create({ body }: rest.WebhooksCreateInput, call: Call) {
@@ -58,39 +55,44 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
       if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.webhooks} webhooks already. Delete one first.`);
     }
-    const headers = { location: `/api/v1/webhooks/${webhook.id}`, etag: etagOf(1) };
-    return { status: 201, headers, body: { ...toView(webhook), secret } } as const;
+    return created(`webhooks/${webhook.id}`, 1, { ...toView(webhook), secret });
   }
 
   async read({ webhookId }: rest.WebhooksReadInput, call: Call) {
-    return versioned(await this.#find(webhookId, call));
+    return respondWith(await this.#find(webhookId, call));
   }
 
-  async update({ webhookId, ifMatch, body }: rest.WebhooksUpdateInput, call: Call) {
-    const webhook = await this.#find(webhookId, call);
-    checkVersion(ifMatch, webhook);
-    const { url = webhook.url, types = webhook.types, description = webhook.description, enabled = webhook.isEnabled } = body;
-    this.#check(body, call);
-    const settings: WebhookSettings = { url, types, description, isEnabled: enabled };
-    // Whatever waits because the old URL has failed is sent to the new one.
-    const then = webhook.isEnabled && !enabled ? cancelAll(webhook.id) : url === webhook.url ? [] : [sendNow(webhook.id)];
-    await changing(() => this.#options.webhooks.update(call.membership.tenantId, webhook, settings, call.origin, then));
-    return versioned(await this.#find(webhookId, call));
+  update({ webhookId, body, ...preconditions }: rest.WebhooksUpdateInput, call: Call) {
+    return retryOnConflict(async () => {
+      const webhook = await this.#find(webhookId, call);
+      checkPreconditions(preconditions, webhook.version, "webhook");
+      const { url = webhook.url, types = webhook.types, description = webhook.description, enabled = webhook.isEnabled } = body;
+      this.#check(body, call);
+      const settings: WebhookSettings = { url, types, description, isEnabled: enabled };
+      // Whatever waits because the old URL has failed is sent to the new one.
+      const then = webhook.isEnabled && !enabled ? cancelAll(webhook.id) : url === webhook.url ? [] : [sendNow(webhook.id)];
+      await this.#options.webhooks.update(call.membership.tenantId, webhook, settings, call.origin, then);
+      return respondWith(await this.#find(webhookId, call));
+    });
   }
 
-  async delete({ webhookId, ifMatch }: rest.WebhooksDeleteInput, call: Call) {
-    const webhook = await this.#find(webhookId, call);
-    checkVersion(ifMatch, webhook);
-    await changing(() => this.#options.webhooks.delete(call.membership.tenantId, webhook, call.origin, cancelAll(webhook.id)));
-    return { status: 204 } as const;
+  delete({ webhookId, ...preconditions }: rest.WebhooksDeleteInput, call: Call) {
+    return retryOnConflict(async () => {
+      const webhook = await this.#find(webhookId, call);
+      checkPreconditions(preconditions, webhook.version, "webhook");
+      await this.#options.webhooks.delete(call.membership.tenantId, webhook, call.origin, cancelAll(webhook.id));
+      return { status: 204 } as const;
+    });
   }
 
-  async rotateSecret({ webhookId }: rest.WebhooksRotateSecretInput, call: Call) {
-    const webhook = await this.#find(webhookId, call);
-    const secret = newSecret();
-    const previousExpiresAt = this.#options.now() + OVERLAP_MS;
-    await changing(() => this.#options.webhooks.rotate(call.membership.tenantId, webhook, secret, previousExpiresAt, call.origin));
-    return { status: 200, body: { ...toView({ ...webhook, previousExpiresAt }), secret } } as const;
+  rotateSecret({ webhookId }: rest.WebhooksRotateSecretInput, call: Call) {
+    return retryOnConflict(async () => {
+      const webhook = await this.#find(webhookId, call);
+      const secret = newSecret();
+      const previousExpiresAt = this.#options.now() + OVERLAP_MS;
+      await this.#options.webhooks.rotate(call.membership.tenantId, webhook, secret, previousExpiresAt, call.origin);
+      return { status: 200, body: { ...toView({ ...webhook, previousExpiresAt }), secret } } as const;
+    });
   }
 
   async test({ webhookId }: rest.WebhooksTestInput, call: Call) {
@@ -105,12 +107,11 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     return this.#send(webhook, await this.#findDelivery(webhookId, id, call), call);
   }
 
-  async listDeliveries({ webhookId, state, limit, cursor }: rest.WebhooksListDeliveriesInput, call: Call) {
+  async listDeliveries({ webhookId, state, ...page }: rest.WebhooksListDeliveriesInput, call: Call) {
     await this.#find(webhookId, call);
     const { tenantId } = call.membership;
-    const deliveries = await this.#options.deliveries.list(tenantId, webhookId, state, positionOf(cursor), limit + 1);
-    const { items, nextCursor } = paginate(deliveries, limit, cursorOf);
-    return { status: 200, body: { items: items.map(toDelivery), nextCursor } } as const;
+    const { deliveries } = this.#options;
+    return listed(await pageNewestFirst(page, (before, limit) => deliveries.list(tenantId, webhookId, state, before, limit)), toDelivery);
   }
 
   async redeliver({ webhookId, deliveryId }: rest.WebhooksRedeliverInput, call: Call) {
@@ -131,15 +132,11 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
   }
 
   async #find(id: string, { membership }: Call): Promise<StoredWebhook> {
-    const webhook = await this.#options.webhooks.read(membership.tenantId, id);
-    if (webhook === null) throw new GatewayError("NOT_FOUND", "The webhook does not exist.");
-    return webhook;
+    return found(await this.#options.webhooks.read(membership.tenantId, id), "webhook");
   }
 
   async #findDelivery(webhookId: string, id: string, { membership }: Call): Promise<StoredDelivery> {
-    const delivery = await this.#options.deliveries.read(membership.tenantId, webhookId, id);
-    if (delivery === null) throw new GatewayError("NOT_FOUND", "The delivery does not exist.");
-    return delivery;
+    return found(await this.#options.deliveries.read(membership.tenantId, webhookId, id), "delivery");
   }
 
   /**
@@ -156,40 +153,10 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
   }
 }
 
-/** Converts a failed condition of a change: another request has changed the webhook. */
-async function changing(change: () => Promise<void>): Promise<void> {
-  try {
-    await change();
-  } catch (error) {
-    if (!isConditionFailure(error)) throw error;
-    throw new GatewayError("VERSION_CONFLICT", "The webhook changed in the meantime. Read again and retry.");
-  }
-}
-
-function isConditionFailure(error: unknown): boolean {
-  return error instanceof StorageError && error.failure === "condition";
-}
-
-function versioned(webhook: StoredWebhook) {
-  return { status: 200, headers: { etag: tagOf(webhook) }, body: toView(webhook) } as const;
-}
-
-/** Returns the ETag of a webhook. Its second part is the state of the endpoint, which changes by itself. */
-function tagOf({ version, failingSince }: StoredWebhook): string {
-  return failingSince === null ? etagOf(version) : `"${version}-${failingSince}"`;
-}
-
-/** Checks that the webhook is in a version that the client knows. The state of its endpoint does not matter. */
-function checkVersion(ifMatch: string | undefined, { version }: StoredWebhook): void {
-  checkIfMatch(ifMatch?.replace(/-\d+"/g, '"'), etagOf(version), "The webhook");
-}
-
-function positionOf(cursor: string | undefined): number {
-  return cursor === undefined ? Number.MAX_SAFE_INTEGER : decodeCursor<[number]>(cursor, ["number"])[0];
-}
-
-function cursorOf({ number }: { readonly number: number }): string {
-  return encodeCursor([number]);
+/** Returns the response with a webhook. Its ETag includes the state of the endpoint, which changes by itself. */
+function respondWith(webhook: StoredWebhook) {
+  const { version, failingSince } = webhook;
+  return versioned(failingSince === null ? version : `${version}.${failingSince}`, toView(webhook));
 }
 
 function toView(webhook: NewWebhookRow & Partial<StoredWebhook>): Webhook {

@@ -2,13 +2,13 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkIfMatch, etagOf } from "../../core/request/etag.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { listed, pageNewestFirst } from "../../core/request/paging.ts";
+import { checkPreconditions, created, versioned } from "../../core/request/resource.ts";
 import type { FileLinks } from "./file-links.ts";
 import { fileReader } from "./file-privacy.ts";
 import { fileResponse } from "./file-response.ts";
 import { allOf, type Condition, type FileRow, isVisibleTo, toUploadedFile, versionOf } from "./file-rows.ts";
-import { newestFirst } from "./newest-first.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
 /** REST operations of `/api/v1/files`. */
@@ -25,8 +25,7 @@ export class FilesOperations implements rest.FilesOperations<Call> {
     const { tenantId, userId } = membership;
     const restorable: Condition = ["deleted_at IS NOT NULL AND (? OR created_by = ?)", membership.may("file:manage") ? 1 : 0, userId];
     const which = allOf(deleted ? restorable : ["deleted_at IS NULL"], isListedFor(membership));
-    const { rows, nextCursor } = await newestFirst(page, (before, limit) => this.#uploads.list(tenantId, before, limit, which));
-    return { status: 200, body: { items: rows.map(({ file }) => file), nextCursor } } as const;
+    return listed(await pageNewestFirst(page, (before, limit) => this.#uploads.list(tenantId, before, limit, which)), ({ file }) => file);
   }
 
   async usage(_input: rest.FilesUsageInput, { membership: { tenantId } }: Call) {
@@ -36,24 +35,24 @@ export class FilesOperations implements rest.FilesOperations<Call> {
   async create({ body, keep }: rest.FilesCreateInput, call: Call) {
     const { tenantId, userId: createdBy } = call.membership;
     const local = body.map((file) => ({ ...file, createdBy, isKept: keep, quota: "counted" as const }));
-    return created(await this.#uploads.add(tenantId, call.origin, local, (items) => call.keepAnswer(created(items))));
+    return respondCreated(await this.#uploads.add(tenantId, call.origin, local, (items) => call.keepAnswer(respondCreated(items))));
   }
 
   async read({ fileId }: rest.FilesReadInput, call: Call) {
-    return versioned(await this.#find(fileId, call));
+    return respondWith(await this.#find(fileId, call));
   }
 
-  async delete({ fileId, ifMatch, permanent }: rest.FilesDeleteInput, call: Call) {
+  async delete({ fileId, permanent, ...preconditions }: rest.FilesDeleteInput, call: Call) {
     const { membership, origin } = call;
     const row = await this.#findOwn(fileId, call, permanent);
-    checkIfMatch(ifMatch, etagOf(versionOf(row)), "The file");
+    checkPreconditions(preconditions, versionOf(row), "file");
     await (permanent ? this.#uploads.purge(membership.tenantId, origin, row) : this.#uploads.delete(membership.tenantId, origin, row));
     return { status: 204 } as const;
   }
 
   async restore({ fileId }: rest.FilesRestoreInput, call: Call) {
     const row = await this.#findOwn(fileId, call, true);
-    return versioned(await this.#uploads.restore(call.membership.tenantId, call.origin, row, (one) => call.keepAnswer(versioned(one))));
+    return respondWith(await this.#uploads.restore(call.membership.tenantId, call.origin, row, (one) => call.keepAnswer(respondWith(one))));
   }
 
   async content({ fileId, ...wanted }: rest.FilesContentInput, call: Call) {
@@ -90,12 +89,12 @@ function isListedFor(membership: Membership): Condition {
   return [membership.may("file:manage") ? `(${visible} OR is_counted = 1)` : visible, ...params];
 }
 
-function versioned(row: FileRow) {
-  return { status: 200, headers: { etag: etagOf(versionOf(row)) }, body: toUploadedFile(row) } as const;
+function respondWith(row: FileRow) {
+  return versioned(versionOf(row), toUploadedFile(row));
 }
 
-function created(items: UploadedFile[]) {
+function respondCreated(items: UploadedFile[]) {
   const [first] = items;
   if (first === undefined) throw new Error("An upload has at least one file.");
-  return { status: 201, headers: { location: `/api/v1/files/${first.id}`, etag: etagOf(1) }, body: { ...first, items } } as const;
+  return created(`files/${first.id}`, 1, { ...first, items });
 }

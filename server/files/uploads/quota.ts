@@ -1,5 +1,5 @@
 import type { FileUsage } from "../../../generated/gateway/types.ts";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -46,7 +46,7 @@ export class Quota {
       try {
         await this.#storage.transact({ kind: "registry", tenantId }, [guard, ...statements]);
       } catch (error) {
-        if (error instanceof StorageError && error.failure === "condition") await this.#check(tenantId, bytes);
+        if (isConditionFailure(error)) await this.#check(tenantId, bytes);
         throw error;
       }
     };

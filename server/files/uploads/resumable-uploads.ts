@@ -210,7 +210,7 @@ export class ResumableUploads {
   }
 
   async #find(call: Call, uploadId: string, ofAll = false): Promise<UploadRow> {
-    const [row] = await this.#own(call, ["id = ?", uploadId.toLowerCase()], 1, ofAll);
+    const [row] = await this.#own(call, ["id = ?", uploadId], 1, ofAll);
     if (row === undefined) throw new GatewayError("NOT_FOUND", "Upload not found. It may have expired; begin a new one.");
     return row;
   }
@@ -226,12 +226,12 @@ export class ResumableUploads {
   }
 
   #pathOf(tenantId: string, uploadId: string): string {
-    return join(this.#storage.layout.uploads(tenantId), uploadId.toLowerCase());
+    return join(this.#storage.layout.uploads(tenantId), uploadId);
   }
 }
 
 function keyOf(tenantId: string, uploadId: string): string {
-  return `${tenantId}/${uploadId.toLowerCase()}`;
+  return `${tenantId}/${uploadId}`;
 }
 
 /** Reads bytes that the gateway has already. @throws GatewayError FILE_TOO_LARGE if there are more than `most` */

@@ -2,7 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ResumableUpload } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
-import { newestFirst } from "./newest-first.ts";
+import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import type { ResumableUploads } from "./resumable-uploads.ts";
 import { checkContentType, checkVersion, readMetadata, UPLOADS_PATH } from "./tus-protocol.ts";
 
@@ -16,8 +16,7 @@ export class UploadsOperations implements rest.UploadsOperations<Call> {
 
   async list({ all, ...page }: rest.UploadsListInput, call: Call) {
     if (all) requirePermission(call.membership, "file:manage", "The list has the uploads of other users. ");
-    const { rows, nextCursor } = await newestFirst(page, (before, limit) => this.#uploads.list(call, all, before, limit));
-    return { status: 200, body: { items: rows.map(({ upload }) => upload), nextCursor } } as const;
+    return listed(await pageNewestFirst(page, (before, limit) => this.#uploads.list(call, all, before, limit)), ({ upload }) => upload);
   }
 
   async create({ tusResumable, uploadLength, uploadMetadata }: rest.UploadsCreateInput, call: Call) {

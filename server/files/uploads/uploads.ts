@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { open, rm } from "node:fs/promises";
 import type { FileUsage, UploadedFile } from "../../../generated/gateway/types.ts";
-import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { isConditionFailure, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { BucketConfig } from "../../core/config/objects.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -183,7 +183,7 @@ export class Uploads {
     const now = Math.max(this.#now(), row.created_at + 1);
     const restored = { ...row, deleted_at: null, used_at: row.used_at ?? now };
     await this.transact(tenantId, [...rows.restoration(origin, row, now), ...also(restored)]).catch((error: unknown) => {
-      throw error instanceof StorageError && error.failure === "condition" ? fileNotFound() : error;
+      throw isConditionFailure(error) ? fileNotFound() : error;
     });
     return restored;
   }

@@ -1,7 +1,6 @@
 import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SessionRewound } from "../../../generated/gateway/types.ts";
-import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -34,12 +33,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   }
 
   /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
-  async rewindSession(
-    { type, sessionId, turnId: given }: RewindSessionReceived,
-    call: SessionCall,
-    keep: KeepAnswer<string> = keepNothing,
-  ) {
-    const turnId = canonicalId(given);
+  async rewindSession({ type, sessionId, turnId }: RewindSessionReceived, call: SessionCall, keep: KeepAnswer<string> = keepNothing) {
     const { session, membership } = call;
     // Check it first, so that the agent is not shut down in vain.
     if (!session.isBusy) await this.#startOf(turnId, session);

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from "node:http";
-import { checkIfMatch, includesEtag } from "../../core/request/etag.ts";
+import { includesEtag } from "../../core/request/etag.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { HttpReply } from "./operation-pipeline.ts";
 
 const READS: ReadonlySet<string> = new Set(["GET", "HEAD"]);
@@ -15,7 +16,9 @@ const FOUND: ReadonlySet<number> = new Set([200, 206]);
 export function conditionalRead(method: string, headers: IncomingHttpHeaders, reply: HttpReply): HttpReply {
   const { etag, "content-type": _type, "content-length": _length, "content-range": _range, ...kept } = reply.headers;
   if (!READS.has(method) || !FOUND.has(reply.status) || etag === undefined) return reply;
-  checkIfMatch(headers["if-match"], etag, "The resource");
+  if (!includesEtag(headers["if-match"] ?? "*", etag)) {
+    throw new GatewayError("VERSION_CONFLICT", "The resource changed in the meantime. Read it without If-Match.");
+  }
   const known = headers["if-none-match"];
   return known !== undefined && includesEtag(known, etag) ? { status: 304, headers: { ...kept, etag }, body: "" } : reply;
 }

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Operations } from "../../../generated/gateway/operations.ts";
-import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
+import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
@@ -9,7 +9,6 @@ import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call, type HttpContext } from "../../core/request/call.ts";
 import { currentOrigin } from "../../core/request/current-origin.ts";
-import { checkIfMatch, includesEtag } from "../../core/request/etag.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Denials } from "../../features/audit/denials.ts";
@@ -163,7 +162,6 @@ export class OperationPipeline {
       if (row.takesFiles) form = await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation);
       if (form !== null) input["body"] = form.files;
       if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
-      await this.#checkNoneMatch(row, request, input, call);
       const reply = conditionalRead(request.method, request.headers, await this.#answer(row, request, input, call, idempotent));
       return { reply, replied: () => call.replied() };
     } catch (error) {
@@ -190,27 +188,6 @@ export class OperationPipeline {
       completeReply(row, await this.#handle(row, input, call)),
     );
     return { ...answer, headers: { ...answer.headers, ...(replayed ? { "idempotency-replayed": "true" } : {}) } };
-  }
-
-  /**
-   * Checks the `If-None-Match` header of a write. Fails if the resource has one of the given tags, or exists at all with `*`.
-   *
-   * @throws GatewayError PRECONDITION_FAILED, VERSION_CONFLICT
-   */
-  async #checkNoneMatch(row: RouteRow, { headers }: HttpRequest, input: object, call: SessionCall): Promise<void> {
-    const listed = headers["if-none-match"];
-    if (listed === undefined || !row.parameters.some(({ wireName }) => wireName === "if-none-match")) return;
-    const reading = ROUTES.find(({ method, path }) => method === "GET" && path === row.path);
-    if (reading === undefined) return;
-    const current = await this.#handle(reading, input, call).catch((error: unknown) => {
-      if (error instanceof GatewayError && error.code === "NOT_FOUND") return null;
-      throw error;
-    });
-    const etag = current?.headers?.["etag"];
-    if (etag === undefined || !includesEtag(listed, etag)) return;
-    // It comes first when both fail.
-    checkIfMatch(headers["if-match"], etag, "The resource");
-    throw new GatewayError("PRECONDITION_FAILED", "The resource exists in a version that If-None-Match excludes. Nothing was changed.");
   }
 
   async #handle(row: RouteRow, input: object, call: SessionCall): Promise<OperationResult> {

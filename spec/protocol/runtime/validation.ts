@@ -6,7 +6,7 @@ export interface ValidationError {
   message?: string;
 }
 
-/** Validates a value and fills in defaults. If it returns false, `errors` contains the reasons. */
+/** Validates a value, fills in defaults and converts UUIDs to lower case. If it returns false, `errors` contains the reasons. */
 export interface Validator {
   (value: unknown): boolean;
   errors?: ValidationError[] | null;
@@ -138,6 +138,14 @@ export function fillIn(value: object, defaults: Readonly<Record<string, unknown>
     if (Object.hasOwn(value, name)) continue;
     Object.defineProperty(value, name, { value: structuredClone(fallback), enumerable: true, writable: true, configurable: true });
   }
+}
+
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+
+/** Replaces a UUID in an object or array by its lower case. RFC 9562 permits both cases in input. */
+export function lowerUuid(text: string, parent: object | undefined, key: PropertyKey): void {
+  const lower = text.toLowerCase();
+  if (lower !== text && parent !== undefined && UUID.test(lower)) Reflect.set(parent, key, lower);
 }
 
 /** Converts validation errors to the form sent to clients: a JSON Pointer and a message. */

@@ -1,5 +1,5 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
-import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { runJobNow } from "../../../core/jobs/add-job.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -60,7 +60,7 @@ export class AutomationRunStepsOperations implements rest.AutomationRunStepsOper
         ...call.keepAnswer(answer),
       ]);
     } catch (error) {
-      throw error instanceof StorageError && error.failure === "condition" ? waitsNot() : error;
+      throw isConditionFailure(error) ? waitsNot() : error;
     }
     decisions.announce(run.id);
     return answer;

@@ -1,5 +1,5 @@
 import type { PushSubscription } from "web-push";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { isWriteConflict } from "../../../core/request/resource.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
@@ -42,7 +42,7 @@ export async function pushDevices(store: ConfigStore, owner: Recipient): Promise
     const forget = async () => {
       const { pushToken: _, ...rest } = device;
       await writeRecord(tenant, places, device.id, rest, version, GATEWAY).catch((error: unknown) => {
-        if (!(error instanceof GatewayError) || error.code !== "VERSION_CONFLICT") throw error;
+        if (!isWriteConflict(error)) throw error;
       });
     };
     return [{ subscription, forget }];

@@ -1,9 +1,7 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
-import { canonicalId } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { paginate } from "../../../core/request/paging.ts";
+import { pageNewestFirst } from "../../../core/request/paging.ts";
 import type { InboxStore } from "./inbox-store.ts";
 
 /** `/api/v1/inbox` */
@@ -17,10 +15,10 @@ export class InboxOperations implements rest.InboxOperations<Call> {
     this.#now = now;
   }
 
-  async list({ limit, cursor, archived: isArchived }: rest.InboxListInput, { membership: { tenantId, userId } }: Call) {
-    const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
-    const found = await this.#inbox.list(tenantId, { userId, isArchived, before, limit: limit + 1 });
-    const { items, nextCursor } = paginate(found, limit, ({ number }) => encodeCursor([number]));
+  async list({ archived: isArchived, ...page }: rest.InboxListInput, { membership: { tenantId, userId } }: Call) {
+    const { items, nextCursor } = await pageNewestFirst(page, (before, limit) =>
+      this.#inbox.list(tenantId, { userId, isArchived, before, limit }),
+    );
     return {
       status: 200,
       body: { items: items.map(({ entry }) => entry), nextCursor, unread: await this.#inbox.unread(tenantId, userId) },
@@ -44,7 +42,7 @@ export class InboxOperations implements rest.InboxOperations<Call> {
 
   async #change(itemId: string, call: Call, isArchived: boolean) {
     const { tenantId, userId } = call.membership;
-    const item = await this.#inbox.find(tenantId, canonicalId(itemId));
+    const item = await this.#inbox.find(tenantId, itemId);
     if (item === null || item.userId !== userId || !item.isListed) throw new GatewayError("NOT_FOUND", "Your inbox has no such item.");
     const now = this.#now();
     const at = new Date(now).toISOString();

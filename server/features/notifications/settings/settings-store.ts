@@ -32,13 +32,12 @@ export class NotificationSettingsStore {
   /**
    * Replaces the settings of a person. Returns the new version.
    *
-   * @param cas expected version; undefined for any
+   * @param cas expected version
    * @throws GatewayError VERSION_CONFLICT
    */
-  async write(tenantId: string, userId: string, settings: NotificationSettings, actor: string, cas: number | undefined): Promise<number> {
+  async write(tenantId: string, userId: string, settings: NotificationSettings, actor: string, cas: number): Promise<number> {
     const tenant = await this.#store.tenant(tenantId);
-    const options = cas === undefined ? { actor } : { actor, cas };
-    return (await tenant.set(preferencesNamespace(tenantId, userId), KEY, settings, options)).version;
+    return (await tenant.set(preferencesNamespace(tenantId, userId), KEY, settings, { actor, cas })).version;
   }
 }
 

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { checkIfMatch, isConditional } from "../../../core/request/etag.ts";
+import { versioned } from "../../../core/request/resource.ts";
 import { actorOf } from "../actor.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
@@ -17,21 +17,20 @@ export class TenantSettingsOperations implements rest.TenantSettingsOperations<C
 
   async read(_input: rest.TenantSettingsReadInput, { membership }: Call) {
     const { namespace } = locate({ scope: "tenant" }, membership, "read");
-    const { values, etag } = await readDocument(await this.#store.tenant(membership.tenantId), namespace);
-    return { status: 200, headers: { etag }, body: { settings: values } } as const;
+    const { values, version } = await readDocument(await this.#store.tenant(membership.tenantId), namespace);
+    return versioned(version, { settings: values });
   }
 
-  async update({ body, ifMatch }: rest.TenantSettingsUpdateInput, { membership }: Call) {
+  async update({ body, ...preconditions }: rest.TenantSettingsUpdateInput, { membership }: Call) {
     const { namespace } = locate({ scope: "tenant" }, membership, "write");
     const operations = patchOperations(namespace, body.settings, "/settings", LIMITS.configPatchKeys);
-    const isExpected = (current: { etag: string }) => checkIfMatch(ifMatch, current.etag, "The settings");
-    const { values, etag } = await patchDocument(
+    const { values, version } = await patchDocument(
       await this.#store.tenant(membership.tenantId),
       namespace,
       operations,
       actorOf(membership),
-      isConditional(ifMatch) ? isExpected : undefined,
+      preconditions,
     );
-    return { status: 200, headers: { etag }, body: { settings: values } } as const;
+    return versioned(version, { settings: values });
   }
 }

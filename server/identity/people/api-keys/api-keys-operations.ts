@@ -1,14 +1,13 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { ApiKey } from "../../../../generated/gateway/types.ts";
-import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { isAddressRange } from "../../../core/config/address-ranges.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
-import { checkIfMatch, etagOf } from "../../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { paginate } from "../../../core/request/paging.ts";
+import { listed, pageNewestFirst } from "../../../core/request/paging.ts";
+import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../../core/request/resource.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../access/open-access.ts";
 import type { ApiKeyDirectory } from "./api-key-directory.ts";
@@ -37,12 +36,12 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor }: rest.ApiKeysListInput, { membership }: Call) {
-    const [before] = cursor === undefined ? [Number.MAX_SAFE_INTEGER] : decodeCursor<[number]>(cursor, ["number"]);
+  async list(page: rest.ApiKeysListInput, { membership }: Call) {
     const owner = membership.may("member:write") ? null : membership.userId;
-    const keys = await this.#options.store.list(membership.tenantId, owner, before, limit + 1);
-    const { items, nextCursor } = paginate(keys, limit, ({ number }) => encodeCursor([number]));
-    return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
+    return listed(
+      await pageNewestFirst(page, (before, limit) => this.#options.store.list(membership.tenantId, owner, before, limit)),
+      toView,
+    );
   }
 
   async create({ body }: rest.ApiKeysCreateInput, call: Call) {
@@ -59,47 +58,53 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
       await changes.run(tenantId, () => store.insert(tenantId, stored, LIMITS.apiKeys, call.origin));
     } catch (error) {
       await files.remove(id);
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `You have ${LIMITS.apiKeys} API keys already. Delete one first.`);
     }
-    const headers = { location: `/api/v1/api-keys/${id}`, etag: etagOf(1) };
-    return { status: 201, headers, body: { ...toView(stored), key } } as const;
+    return created(`api-keys/${id}`, 1, { ...toView(stored), key });
   }
 
   async read({ apiKeyId }: rest.ApiKeysReadInput, call: Call) {
-    return versioned(await this.#find(apiKeyId, call));
-  }
-
-  async update({ apiKeyId, ifMatch, body }: rest.ApiKeysUpdateInput, call: Call) {
-    const key = await this.#findOwn(apiKeyId, call);
-    checkIfMatch(ifMatch, etagOf(key.version), "The API key");
-    const { name = key.name, permissions = key.permissions, allowedAddresses = key.allowedAddresses } = body;
-    const expiresAt = body.expiresAt === undefined ? key.expiresAt : timeOf(body.expiresAt);
-    const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt }, body, call);
-    await changing(() => this.#options.store.update(call.membership.tenantId, key, settings, call.origin));
-    this.#closeEarlier(key);
-    return versioned({ ...key, ...settings, version: key.version + 1 });
-  }
-
-  async delete({ apiKeyId, ifMatch }: rest.ApiKeysDeleteInput, call: Call) {
-    const { store, files, directory, access } = this.#options;
     const key = await this.#find(apiKeyId, call);
-    checkIfMatch(ifMatch, etagOf(key.version), "The API key");
-    await changing(() => store.delete(call.membership.tenantId, key, call.origin));
-    directory.forget(key.id);
-    access.end((held) => held.key?.id === key.id, ACCESS_ENDS.keyRevoked);
-    await files.remove(key.id);
-    return { status: 204 } as const;
+    return versioned(key.version, toView(key));
   }
 
-  async rotate({ apiKeyId, body }: rest.ApiKeysRotateInput, call: Call) {
-    const { store, files, now } = this.#options;
-    const key = await this.#findOwn(apiKeyId, call);
-    const text = newKeyText(key.id);
-    const previousExpiresAt = body.overlapMinutes === 0 ? null : now() + body.overlapMinutes * MINUTE_MS;
-    await changing(async () => store.rotate(call.membership.tenantId, key, await files.hash(text), previousExpiresAt, call.origin));
-    this.#closeEarlier(key);
-    return { status: 200, body: { ...toView({ ...key, previousExpiresAt }), key: text } } as const;
+  update({ apiKeyId, body, ...preconditions }: rest.ApiKeysUpdateInput, call: Call) {
+    return retryOnConflict(async () => {
+      const key = await this.#findOwn(apiKeyId, call);
+      checkPreconditions(preconditions, key.version, "API key");
+      const { name = key.name, permissions = key.permissions, allowedAddresses = key.allowedAddresses } = body;
+      const expiresAt = body.expiresAt === undefined ? key.expiresAt : timeOf(body.expiresAt);
+      const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt }, body, call);
+      await this.#options.store.update(call.membership.tenantId, key, settings, call.origin);
+      this.#closeEarlier(key);
+      return versioned(key.version + 1, toView({ ...key, ...settings }));
+    });
+  }
+
+  delete({ apiKeyId, ...preconditions }: rest.ApiKeysDeleteInput, call: Call) {
+    return retryOnConflict(async () => {
+      const { store, files, directory, access } = this.#options;
+      const key = await this.#find(apiKeyId, call);
+      checkPreconditions(preconditions, key.version, "API key");
+      await store.delete(call.membership.tenantId, key, call.origin);
+      directory.forget(key.id);
+      access.end((held) => held.key?.id === key.id, ACCESS_ENDS.keyRevoked);
+      await files.remove(key.id);
+      return { status: 204 } as const;
+    });
+  }
+
+  rotate({ apiKeyId, body }: rest.ApiKeysRotateInput, call: Call) {
+    return retryOnConflict(async () => {
+      const { store, files, now } = this.#options;
+      const key = await this.#findOwn(apiKeyId, call);
+      const text = newKeyText(key.id);
+      const previousExpiresAt = body.overlapMinutes === 0 ? null : now() + body.overlapMinutes * MINUTE_MS;
+      await store.rotate(call.membership.tenantId, key, await files.hash(text), previousExpiresAt, call.origin);
+      this.#closeEarlier(key);
+      return { status: 200, body: { ...toView({ ...key, previousExpiresAt }), key: text } } as const;
+    });
   }
 
   /** Closes the connections of a key that was changed. Their clients reconnect under the new rules. */
@@ -112,9 +117,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
   /** Finds a key that the caller may see. */
   async #find(id: string, { membership }: Call): Promise<StoredKey> {
     const key = await this.#options.store.read(membership.tenantId, id);
-    if (key === null || (key.createdBy !== membership.userId && !membership.may("member:write")))
-      throw new GatewayError("NOT_FOUND", "The API key does not exist.");
-    return key;
+    return found(key?.createdBy === membership.userId || membership.may("member:write") ? key : null, "API key");
   }
 
   /** Finds a key of the caller. Nobody else may change a key, because it acts for its owner. */
@@ -139,20 +142,6 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
       throw invalidField("/expiresAt", "must be in the future");
     return { ...settings, permissions: [...new Set(permissions)] };
   }
-}
-
-/** Converts a failed condition of a change: another request has changed the key. */
-async function changing(change: () => Promise<void>): Promise<void> {
-  try {
-    await change();
-  } catch (error) {
-    if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
-    throw new GatewayError("VERSION_CONFLICT", "The API key changed in the meantime. Read again and retry.");
-  }
-}
-
-function versioned(key: StoredKey) {
-  return { status: 200, headers: { etag: etagOf(key.version) }, body: toView(key) } as const;
 }
 
 function toView(key: Omit<StoredKey, "number">): ApiKey {

@@ -3,9 +3,8 @@ import type { Invitation } from "../../../../generated/gateway/types.ts";
 import { joinLink } from "../../../core/platform/join-link.ts";
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { paginate } from "../../../core/request/paging.ts";
+import { listed, pageByKey } from "../../../core/request/paging.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 import type { SendInvitation } from "./invitation-email.ts";
 import type { InvitationRow, Invitations } from "./invitations.ts";
@@ -31,11 +30,10 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     this.#mail = mail;
   }
 
-  async list({ limit, cursor }: rest.InvitationsListInput, { membership }: Call) {
-    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
+  async list(page: rest.InvitationsListInput, { membership }: Call) {
     const rows = await this.#invitations.list(membership.tenantId);
-    const { items, nextCursor } = paginate(rows.slice(offset), limit, () => encodeCursor([offset + limit]));
-    return { status: 200, body: { items: items.map(toView), nextCursor } } as const;
+    const newestFirst = ({ created_at, id }: InvitationRow) => `${Number.MAX_SAFE_INTEGER - created_at} ${id}`;
+    return listed(pageByKey(page, rows, newestFirst), toView);
   }
 
   async create({ body }: rest.InvitationsCreateInput, call: Call) {
@@ -65,7 +63,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   }
 
   async delete({ invitationId }: rest.InvitationsDeleteInput, call: Call) {
-    const isDeleted = await this.#invitations.delete(call.membership.tenantId, invitationId.toLowerCase(), call.origin);
+    const isDeleted = await this.#invitations.delete(call.membership.tenantId, invitationId, call.origin);
     if (!isDeleted) throw new GatewayError("NOT_FOUND", "The invitation does not exist, or was accepted.");
     return { status: 204 } as const;
   }
@@ -73,7 +71,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   async accept({ invitationId, body }: rest.InvitationsAcceptInput, { membership }: Call) {
     const { tenantId, userId, email, key } = membership;
     if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
-    const expected = { tenantId, id: invitationId.toLowerCase() };
+    const expected = { tenantId, id: invitationId };
     return { status: 200, body: await this.#invitations.accept({ token: body.token, userId, email }, expected) } as const;
   }
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { RoleGrant } from "../../../core/request/role-grant.ts";
@@ -103,7 +103,7 @@ export class Invitations {
     try {
       await storage.transact({ kind: "registry", tenantId }, [expired, insertion(row, secret), entry]);
     } catch (error) {
-      if (!(error instanceof StorageError) || error.failure !== "condition") throw error;
+      if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.openInvitations} open invitations already. Delete one first.`);
     }
     return { row, token: `${tenantId}.${secret}` };
@@ -179,7 +179,7 @@ export class Invitations {
     try {
       await storage.transact({ kind: "registry", tenantId }, [use, join, entry]);
     } catch (error) {
-      throw error instanceof StorageError && error.failure === "condition" ? notValid() : error;
+      throw isConditionFailure(error) ? notValid() : error;
     }
     onJoined(tenantId, userId, grant);
     return { tenantId, role: row.role };

@@ -1,6 +1,6 @@
 import type { ManageMembersReceived, MembersHandlers } from "../../../../generated/gateway/handlers.ts";
 import type { Member as MemberView, Permission, Role } from "../../../../generated/gateway/types.ts";
-import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
@@ -116,7 +116,7 @@ export class MembersService implements MembersHandlers<Call> {
     try {
       await this.#options.storage.transact(registry, [statement, journalEntry(call.origin, entry), ...further]);
     } catch (error) {
-      throw error instanceof StorageError && error.failure === "condition" ? refusal() : error;
+      throw isConditionFailure(error) ? refusal() : error;
     }
   }
 

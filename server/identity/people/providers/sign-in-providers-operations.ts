@@ -3,10 +3,9 @@ import type { SignInProvider } from "../../../../generated/gateway/types.ts";
 import type { EmailDomains } from "../../../core/platform/email-domains.ts";
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
-import { checkIfMatch, etagOf } from "../../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { paginate } from "../../../core/request/paging.ts";
+import { listed, pageByKey } from "../../../core/request/paging.ts";
+import { checkPreconditions, created, found, versioned } from "../../../core/request/resource.ts";
 import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { AUTH_PATH } from "../../provider/protocol.ts";
@@ -36,26 +35,26 @@ export class SignInProvidersOperations implements rest.SignInProvidersOperations
     this.#changes = changes;
   }
 
-  async list({ limit, cursor }: rest.SignInProvidersListInput, call: Call) {
-    const { tenantId } = call.membership;
-    const [offset] = cursor === undefined ? [0] : decodeCursor<[number]>(cursor, ["number"]);
-    const rows = await this.#options.store.list(tenantId);
-    const { items, nextCursor } = paginate(rows.slice(offset), limit, () => encodeCursor([offset + limit]));
-    return { status: 200, body: { items: await Promise.all(items.map((row) => this.#view(row, call))), nextCursor } } as const;
+  async list(page: rest.SignInProvidersListInput, call: Call) {
+    const providers = await this.#options.store.list(call.membership.tenantId);
+    return listed(
+      pageByKey(page, providers, ({ name }) => name),
+      (provider) => this.#view(provider, call),
+    );
   }
 
   async read({ name }: rest.SignInProvidersReadInput, call: Call) {
-    return this.#versioned(await this.#find(name, call), call);
+    const provider = await this.#find(name, call);
+    return versioned(provider.version, await this.#view(provider, call));
   }
 
-  async write({ name, ifMatch, body }: rest.SignInProvidersWriteInput, call: Call): Promise<rest.SignInProvidersWriteResult> {
+  async write({ name, body, ...preconditions }: rest.SignInProvidersWriteInput, call: Call): Promise<rest.SignInProvidersWriteResult> {
     const { store, networks, onChange } = this.#options;
     const { tenantId } = call.membership;
     if (networks === null) throw new GatewayError("CONFLICT", "People have no accounts at this gateway. They sign in at its token issuer.");
     return this.#changes.run(tenantId, async () => {
       const existing = await store.read(tenantId, name);
-      if (existing === null && ifMatch !== undefined) throw new GatewayError("VERSION_CONFLICT", "The sign-in provider no longer exists.");
-      checkIfMatch(ifMatch, etagOf(existing?.version ?? 0), "The sign-in provider");
+      checkPreconditions(preconditions, existing?.version ?? null, "sign-in provider");
       const { company = name, issuer, clientId, role = null } = body;
       if (role !== null) await this.#checkRole(role, call);
       const isSameClient = existing?.issuer === issuer && existing.clientId === clientId;
@@ -65,18 +64,18 @@ export class SignInProvidersOperations implements rest.SignInProvidersOperations
       const endpoints = await checkProvider({ issuer, clientId, clientSecret, redirectUrl }, networks);
       await store.write(tenantId, { name, company, issuer, clientId, role, endpoints }, clientSecret, existing, call.origin);
       onChange(tenantId);
-      const written = await this.#versioned(await this.#find(name, call), call);
-      if (existing !== null) return written;
-      return { status: 201, headers: { ...written.headers, location: `/api/v1/sign-in-providers/${name}` }, body: written.body } as const;
+      const written = await this.#find(name, call);
+      const view = await this.#view(written, call);
+      return existing === null ? created(`sign-in-providers/${name}`, written.version, view) : versioned(written.version, view);
     });
   }
 
-  async delete({ name, ifMatch }: rest.SignInProvidersDeleteInput, call: Call) {
+  async delete({ name, ...preconditions }: rest.SignInProvidersDeleteInput, call: Call) {
     const { store, onChange } = this.#options;
     const { tenantId } = call.membership;
     return this.#changes.run(tenantId, async () => {
       const provider = await this.#find(name, call);
-      checkIfMatch(ifMatch, etagOf(provider.version), "The sign-in provider");
+      checkPreconditions(preconditions, provider.version, "sign-in provider");
       await store.delete(tenantId, provider, call.origin);
       onChange(tenantId);
       return { status: 204 } as const;
@@ -102,13 +101,7 @@ export class SignInProvidersOperations implements rest.SignInProvidersOperations
   }
 
   async #find(name: string, { membership }: Call): Promise<StoredProvider> {
-    const provider = await this.#options.store.read(membership.tenantId, name);
-    if (provider === null) throw new GatewayError("NOT_FOUND", "The sign-in provider does not exist.");
-    return provider;
-  }
-
-  async #versioned(provider: StoredProvider, call: Call) {
-    return { status: 200, headers: { etag: etagOf(provider.version) }, body: await this.#view(provider, call) } as const;
+    return found(await this.#options.store.read(membership.tenantId, name), "sign-in provider");
   }
 
   async #view({ name, company, issuer, clientId, role }: StoredProvider, call: Call): Promise<SignInProvider> {

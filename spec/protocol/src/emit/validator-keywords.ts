@@ -2,13 +2,14 @@ import { _, type Ajv, type Code, type KeywordCxt, Name, str, stringify } from "a
 import { and, getProperty } from "ajv/dist/compile/codegen/index.js";
 
 /** Functions in `runtime/validation.ts` that generated validators call. */
-export const HELPERS = ["codePoints", "isNumeral", "jsonBytes", "utf8Bytes", "isLong", "fillIn"] as const;
+export const HELPERS = ["codePoints", "isNumeral", "jsonBytes", "utf8Bytes", "isLong", "fillIn", "lowerUuid"] as const;
 
 /** Adds the keywords of the spec that JSON Schema does not have, and faster versions of some that it has. */
 export function addKeywords(ajv: Ajv): void {
   addLengthKeywords(ajv);
   addLongKeyword(ajv);
   addDefaultsKeyword(ajv);
+  addFormatKeyword(ajv);
   ajv.addKeyword(jsonSizeKeyword((context) => _`${imported(context, "jsonBytes")}(${context.data}) > ${context.schemaCode}`));
   ajv.addKeyword({
     keyword: "x-numeral",
@@ -28,6 +29,19 @@ function addLongKeyword(ajv: Ajv): void {
     schemaType: "object",
     error: { message: "must be a 64-bit integer within its limits, as bigint if a number cannot represent it" },
     code: (context) => context.fail(_`!${imported(context, "isLong")}(${context.data}, ${stringify(context.schema)})`),
+  });
+}
+
+/** Converts UUIDs to lower case, so that handlers can compare them as text. Formats are not checked. */
+function addFormatKeyword(ajv: Ajv): void {
+  ajv.removeKeyword("format").addKeyword({
+    keyword: "format",
+    schemaType: "string",
+    code: (context) => {
+      const { gen, data, schema, it } = context;
+      if (schema !== "uuid") return;
+      gen.if(_`typeof ${data} === "string"`, _`${imported(context, "lowerUuid")}(${data}, ${it.parentData}, ${it.parentDataProperty})`);
+    },
   });
 }
 
