@@ -55,7 +55,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   await core.cluster?.start(parts.directory, core.gate);
   await transports.open();
   const deleteUnusedInstances = () =>
-    core.podium?.records.open().catch((error: unknown) => core.warn("", "", "deleting unused instances on Podium failed", error));
+    core.podium?.records.open().catch((error: unknown) => core.log.warn({ error }, "deleting unused instances on Podium failed"));
   void deleteUnusedInstances();
   core.gateways.onGone(deleteUnusedInstances);
   const { identity = null, platform, unlessFenced } = core;
@@ -68,10 +68,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
   // For commands on the same host.
   writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
-    core.warn("", "", "storing a fact failed", error);
+    core.log.warn({ error }, "storing a fact failed");
   });
   const logged = (work: Promise<void>) => {
-    work.catch((error: unknown) => core.warn("", "", "a task in the background failed", error));
+    work.catch((error: unknown) => core.log.warn({ error }, "a task in the background failed"));
   };
   const opening = parts.directory
     .openAll()

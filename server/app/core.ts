@@ -70,7 +70,6 @@ export async function openCore(options: CoreOptions): Promise<Core> {
     gateways: cluster ?? ALONE,
     encryptionKeys,
     secrets: new SealedSecrets(encryptionKeys),
-    warn: (tenantId, sessionId, message, error) => log.warn({ tenantId, sessionId, error }, message),
     onFault: faultLogger(log),
     unlessFenced: (committing) => (cluster ? Promise.race([committing, cluster.fence.closed]) : committing),
   };

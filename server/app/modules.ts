@@ -40,7 +40,7 @@ export type Modules = Awaited<ReturnType<typeof createModules>>;
  * @param connections returns the connections, which are created later
  */
 export async function createModules(core: Core, port: number, connections: () => GatewayConnections) {
-  const { storage, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, log, warn } = core;
+  const { storage, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, log } = core;
   const shared = cluster && (await import("../cluster/module-parts.ts")).moduleParts(cluster, log, connections);
   const modules: NamedModule[] = [];
   const contextOf = (name: string): ModuleContext => ({ ...core, modules, log: log.child({ module: name }) });
@@ -56,7 +56,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const parts = createSessionParts(contextOf("sessions"), { catalogue, podium }, cluster);
   const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
   const people = use("people", peopleModule, parts, verifier, identity);
-  const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, warn }), shared?.configStore ?? null);
+  const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);
   const changeRepository: SessionsService["changeRepository"] = (...change) => sessions.sessions.changeRepository(...change);
   // Before skills and credentials, whose provisions add to the files of the repository.
   const integrations = use("integrations", integrationsModule, parts, changeRepository);
@@ -102,7 +102,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const messages: Omit<Handlers<ClientCall>, "connection"> = merge(all, "messages");
 
   if (cluster !== null && shared !== null) {
-    const followers = { ...people, ...tenants, flags: tenants.operations.flags, budgets: parts.budgets, gate: core.gate, warn };
+    const followers = { ...people, ...tenants, flags: tenants.operations.flags, budgets: parts.budgets, gate: core.gate, log };
     tenants.lastSteps.push(await shared.joinTenants(cluster, followers));
     cluster.serve<OperatorRequest>("operator", async (request) =>
       (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, core.platform, request),

@@ -44,7 +44,7 @@ export interface Transports {
 }
 
 export async function createTransports(core: Core, modules: Modules, listener: HttpListener): Promise<Transports> {
-  const { config, version, tracing, metrics, log, now, storage, warn, cluster } = core;
+  const { config, version, tracing, metrics, log, now, storage, cluster } = core;
   const { broadcaster, directory, list, activity, owners, history, sessions, streams } = modules.sessions;
   const { access, authenticator, members } = modules.people;
   const { configuration, configStore } = modules.settings;
@@ -98,7 +98,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     sessions: directory,
     lifecycle,
     gate: core.gate,
-    idempotency: new Idempotency(storage, core.gateways, now, warn),
+    idempotency: new Idempotency(storage, core.gateways, now, log),
     denials,
     receiveFiles: (form, contentType, operation) =>
       receiveForm(storage.layout, form, contentType, operation.startsWith("Skills.") ? SKILL_FORM : undefined),

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { testLog } from "../core/observability/testing/test-log.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { toMicros, turnCost } from "./credits.ts";
 import { TurnCharges } from "./turn-charges.ts";
@@ -23,9 +24,7 @@ function chargesWith(credits: string) {
       release: async (turnId) => void released.push(turnId),
     },
     onUnfunded: (turnId, { code }) => refused.push(`${turnId} ${code}`),
-    warn: (_message, error) => {
-      throw error;
-    },
+    log: testLog(({ msg }) => expect.fail(msg)),
   });
   /** Reports that the turn has used so many credits, one of them for the turn itself. */
   const use = async (spent: number) => {

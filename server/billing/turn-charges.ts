@@ -1,5 +1,6 @@
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { ErrorCode, ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { fromMicros, type TurnCost } from "./credits.ts";
 
@@ -67,7 +68,7 @@ export interface TurnChargesOptions {
   readonly credits: TurnCredits;
   /** Called when no more credits can be reserved for a running turn. */
   readonly onUnfunded: (turnId: string, error: GatewayError) => void;
-  readonly warn: (message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Charges the turns of one session: reserves credits while they run, and writes into their last event what they cost. */
@@ -116,8 +117,8 @@ export class TurnCharges {
   /** Releases the credits of a turn that will not run. */
   release(turnId: string): void {
     this.#accounts.delete(turnId);
-    const { credits, warn } = this.#options;
-    credits.release(turnId).catch((error: unknown) => warn("releasing the credits of a turn failed", error));
+    const { credits, log } = this.#options;
+    credits.release(turnId).catch((error: unknown) => log.warn({ error }, "releasing the credits of a turn failed"));
   }
 
   /**
@@ -207,12 +208,12 @@ export class TurnCharges {
 
   /** Reserves credits. Calls `onUnfunded` if that is rejected. */
   async #unlessRefused(account: Account, reserve: () => Promise<void>): Promise<void> {
-    const { onUnfunded, warn } = this.#options;
+    const { onUnfunded, log } = this.#options;
     if (account.isUnfunded) return;
     try {
       await reserve();
     } catch (error) {
-      if (!(error instanceof GatewayError)) warn("reserving more credits for a turn failed", error);
+      if (!(error instanceof GatewayError)) log.warn({ error }, "reserving more credits for a turn failed");
       else if (this.has(account.turnId)) {
         account.isUnfunded = true;
         onUnfunded(account.turnId, error);

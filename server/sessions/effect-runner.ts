@@ -1,7 +1,7 @@
 import type { TurnCharges } from "../billing/turn-charges.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
-import type { AgentDriverOptions } from "./agent/agent-driver.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
@@ -15,7 +15,7 @@ export interface EffectRunnerOptions {
   readonly driver: SessionDriver;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
-  readonly warn: AgentDriverOptions["warn"];
+  readonly logger: Logger;
 }
 
 /** Executes the effects of the state machine of a session. */
@@ -25,7 +25,7 @@ export class EffectRunner {
   readonly #driver: SessionDriver;
   readonly #charges: TurnCharges;
   readonly #hosts: TurnHosts;
-  readonly #warn: AgentDriverOptions["warn"];
+  readonly #logger: Logger;
   #effects: Promise<void> = Promise.resolve();
 
   constructor(options: EffectRunnerOptions) {
@@ -34,7 +34,7 @@ export class EffectRunner {
     this.#driver = options.driver;
     this.#charges = options.charges;
     this.#hosts = options.hosts;
-    this.#warn = options.warn;
+    this.#logger = options.logger;
   }
 
   /** Executes urgent effects at once, and the others in order, once the events that were appended so far are committed. */
@@ -78,7 +78,7 @@ export class EffectRunner {
       await this.#charges.reserve(turn);
     } catch (error) {
       if (error instanceof GatewayError) refusal = error;
-      else this.#warn("reserving credits failed", error);
+      else this.#logger.warn({ error }, "reserving credits failed");
     }
     if (refusal === null) this.#prompt(turn);
     else if (startedBy === "agent") {

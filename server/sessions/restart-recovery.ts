@@ -1,4 +1,5 @@
 import type { SessionStatus } from "../../generated/gateway/types.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -19,7 +20,7 @@ export interface RestartRecoveryOptions {
   readonly load: (tenantId: string, sessionId: string) => Promise<SessionRuntime>;
   /** See `SessionLoader.settleAll`. */
   readonly settleAll: (tenantId: string) => Promise<void>;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly logger: Logger;
 }
 
 /** IDs of the sessions whose rows show an agent or a turn. */
@@ -122,13 +123,13 @@ export class RestartRecovery {
   }
 
   async #tryLoad(tenantId: string, sessionId: string): Promise<SessionRuntime | undefined> {
-    const { gate, load, warn } = this.#options;
+    const { gate, load, logger } = this.#options;
     if (this.#isClosed || !gate.isActive(tenantId)) return undefined;
     try {
       return await load(tenantId, sessionId);
     } catch (error) {
       const isDeleted = error instanceof GatewayError && error.code === "SESSION_NOT_FOUND";
-      if (!isDeleted && !(error instanceof OwnedElsewhereError)) warn(tenantId, sessionId, "recovering a session failed", error);
+      if (!isDeleted && !(error instanceof OwnedElsewhereError)) logger.warn({ tenantId, sessionId, error }, "recovering a session failed");
       return undefined;
     }
   }

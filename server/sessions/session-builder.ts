@@ -3,6 +3,7 @@ import { buffer } from "node:stream/consumers";
 import type { DurableEvent } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { TurnCredits } from "../billing/turn-charges.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import { replaceFile } from "../core/util/replace-file.ts";
@@ -34,7 +35,7 @@ export interface SessionBuilderOptions {
   onActivity: (tenantId: string, session: SessionRuntime) => void;
   /** See `SessionRuntimeOptions.onQueued`. */
   onQueued: (sessionId: string, ...queued: Parameters<SessionRuntimeOptions["onQueued"]>) => void;
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  logger: Logger;
 }
 
 /** Connects a session to its agent, files and credits. */
@@ -61,11 +62,12 @@ export class SessionBuilder {
   ): SessionRuntime {
     const { storage, catalogue, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
     const entry = catalogue.outliving(record.agentType);
-    const warn = (message: string, error: unknown) => this.#options.warn(tenantId, record.id, message, error);
+    const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns });
     const runtime = new SessionRuntime({
       record,
       log,
+      logger,
       openTurns,
       readLastEvent: isNew ? undefined : (type) => this.#lastEvent(record.id, type),
       findTurn: isNew ? undefined : (clientTurnId) => this.#findTurn(record.id, clientTurnId),
@@ -77,14 +79,14 @@ export class SessionBuilder {
       onActivity: (session) => onActivity(tenantId, session),
       onQueued: (...queued) => onQueued(record.id, ...queued),
       now,
-      attachments: this.#attachments(tenantId, record.id, warn),
+      attachments: this.#attachments(tenantId, record.id, logger),
       hosting: entry === null ? null : { hosts, entry, conversation: new EarlierConversation(storage, record.id) },
       driver: {
         agent: catalogue.driven(record.agentType),
         files,
         pathOf: (hash) => storage.layout.blob(record.id, hash),
-        prepareWorkspace: (signal) => this.#prepareWorkspace(tenantId, record, files, signal, warn),
-        warn,
+        prepareWorkspace: (signal) => this.#prepareWorkspace(tenantId, record, files, signal, logger),
+        warn: warningsTo(logger),
       },
     });
     if (this.#isDraining) runtime.drain();
@@ -100,10 +102,10 @@ export class SessionBuilder {
     return row === undefined ? undefined : (JSON.parse(row.json) as DurableEvent);
   }
 
-  #attachments(tenantId: string, sessionId: string, warn: (message: string, error: unknown) => void): AttachmentStore {
+  #attachments(tenantId: string, sessionId: string, logger: Logger): AttachmentStore {
     const { storage, uploads } = this.#options;
     return {
-      keepFile: (bytes) => keepFileOfAgent(storage.layout, sessionId, bytes, warn),
+      keepFile: (bytes) => keepFileOfAgent(storage.layout, sessionId, bytes, warningsTo(logger)),
       useUpload: (fileId) => uploads.use(tenantId, fileId),
       readUpload: (file) => buffer(uploads.read(tenantId, file)),
       keepUpload: (file) => uploads.withLocalFile(tenantId, file, (path) => copyKeptFile(storage.layout, sessionId, file.hash, path)),
@@ -126,7 +128,7 @@ export class SessionBuilder {
     session: SessionRecord,
     files: FileVersions,
     signal: AbortSignal,
-    warn: (message: string, error: unknown) => void,
+    logger: Logger,
   ): Promise<AgentEnvironment> {
     const { provisions, storage } = this.#options;
     const { id: sessionId } = session;
@@ -137,7 +139,7 @@ export class SessionBuilder {
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const provided = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal });
     // Without a baseline, the first turn reports the files as created.
-    await files.prepareForAgent(signal).catch((error: unknown) => warn("storing the first versions of files failed", error));
+    await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
     return {
       sessionId,
       provisions: provided,
@@ -145,8 +147,13 @@ export class SessionBuilder {
       signal,
       memory: { read: () => readFile(memory, "utf8").catch(nullIfMissing), write: (text) => replaceFile(memory, text) },
       conversation: new EarlierConversation(storage, sessionId),
-      keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, warn),
-      warn: (message, detail) => warn(message, detail),
+      keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, warningsTo(logger)),
+      warn: warningsTo(logger),
     };
   }
+}
+
+/** Logs the warnings of code that also runs in an agent host, where it sends them to the gateway as messages. */
+function warningsTo(logger: Logger): (message: string, error: unknown) => void {
+  return (message, error) => logger.warn({ error }, message);
 }

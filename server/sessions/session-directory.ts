@@ -117,7 +117,7 @@ export class SessionDirectory {
       opened.catch((error: unknown) => {
         // Retry next time: the registry may be repaired while the gateway is running.
         this.#tenants.delete(tenantId);
-        this.#options.warn(tenantId, "", "opening the registry of a tenant failed", error);
+        this.#options.logger.warn({ tenantId, error }, "opening the registry of a tenant failed");
       });
     }
     return opened;

@@ -13,7 +13,7 @@ import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 
-export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "warn"> {
+export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "logger"> {
   log: EventLog;
   /** Releases credits reserved for turns that are no longer open. `openTurns` yields null if the open turns of a session cannot be read. */
   releaseCredits: (tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>, only?: string) => Promise<void>;
@@ -85,36 +85,36 @@ export class SessionLoader {
 
   /** Completes a restore of files that an earlier process has begun. */
   async #finishRestore(tenantId: string, sessionId: string): Promise<void> {
-    const { storage, warn } = this.#options;
+    const { storage, logger } = this.#options;
     const isCommitted = async (afterSeq: number) => {
       const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'file_restored') LIMIT 1";
       return (await storage.query({ kind: "session", sessionId }, sql, [afterSeq])).length > 0;
     };
-    await StagedRestore.finish(storage.layout, sessionId, isCommitted, (message, error) => warn(tenantId, sessionId, message, error));
+    await StagedRestore.finish(storage.layout, sessionId, isCommitted, logger.child({ tenantId, sessionId }));
   }
 
   /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */
   async #deleteIncomplete(tenantId: string): Promise<void> {
-    const { storage, log, warn } = this.#options;
+    const { storage, log, logger } = this.#options;
     for (const { id } of await incompleteForks(storage, tenantId)) {
       const deleting = new SessionLog(log, tenantId, id, 0).recordDeletion(BY_GATEWAY);
-      await deleting.catch((error: unknown) => warn(tenantId, id, "deleting an incomplete fork failed", error));
+      await deleting.catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "deleting an incomplete fork failed"));
     }
   }
 
   /** Releases credits of turns that are no longer open. On failure the credits stay reserved, and the tenant is opened all the same. */
   async #releaseCredits(tenantId: string, only?: string): Promise<void> {
-    const { storage, hosts, releaseCredits, warn } = this.#options;
+    const { storage, hosts, releaseCredits, logger } = this.#options;
     const openTurns = async (sessionId: string) => {
       try {
         const { queued = [], running = null } = (await storage.hydrate(tenantId, sessionId)) ?? {};
         const continued = running !== null && hosts.has(sessionId) ? [running] : [];
         return new Set([...queued.map(({ turnId }) => turnId), ...continued]);
       } catch (error) {
-        warn(tenantId, sessionId, "reading the open turns of a session failed", error);
+        logger.warn({ tenantId, sessionId, error }, "reading the open turns of a session failed");
         return null;
       }
     };
-    await releaseCredits(tenantId, openTurns, only).catch((error: unknown) => warn(tenantId, "", "releasing credits failed", error));
+    await releaseCredits(tenantId, openTurns, only).catch((error: unknown) => logger.warn({ tenantId, error }, "releasing credits failed"));
   }
 }

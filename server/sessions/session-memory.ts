@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { EventLog } from "../../packages/event-log/event-log.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
@@ -16,7 +17,7 @@ export interface SessionMemoryOptions {
   owners?: SessionOwners | undefined;
   /** Whether a client is subscribed to the session, which therefore has to stay in memory. */
   isWatched: (sessionId: string) => boolean;
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  logger: Logger;
 }
 
 /** The sessions in memory. In a cluster, they are those that this gateway owns. */
@@ -125,12 +126,14 @@ export class SessionMemory {
   }
 
   async #leave(tenantId: string, sessionId: string, loaded: Promise<SessionRuntime> | undefined): Promise<void> {
-    const { owners, warn } = this.#options;
+    const { owners, logger } = this.#options;
     // The request that has loaded it reports a failure.
     const log = (await loaded?.catch(() => undefined))?.log;
     // A request that still has the session must not write for the next owner.
     await log?.close();
-    await owners?.release(tenantId, sessionId).catch((error: unknown) => warn(tenantId, sessionId, "releasing a session failed", error));
+    await owners
+      ?.release(tenantId, sessionId)
+      .catch((error: unknown) => logger.warn({ tenantId, sessionId, error }, "releasing a session failed"));
   }
 
   #rests(session: SessionRuntime): boolean {

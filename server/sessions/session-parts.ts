@@ -53,7 +53,7 @@ export function createSessionParts(
   { catalogue, podium }: Pick<SessionParts, "catalogue" | "podium">,
   cluster: { readonly hosts: HostKeeper; readonly sessions: SessionOwners } | null,
 ): SessionParts {
-  const { storage, config, gate, gateways, metrics, log, warn, now } = context;
+  const { storage, config, gate, gateways, metrics, log, now } = context;
   const broadcaster = new Broadcaster(gateways);
   const roomBroadcaster = new LogBroadcaster();
   const eventLog = new EventLog({
@@ -76,7 +76,7 @@ export function createSessionParts(
   });
   const budgets = new BudgetStore(storage);
   const credits = new CreditLedger(storage, budgets, now);
-  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, warn, now });
+  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, log, now });
   const provisions = new Provisions();
   provisions.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts);
@@ -96,7 +96,7 @@ export function createSessionParts(
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
     onQueued: (sessionId, turn, position, sender) =>
       broadcaster.sendToSessions([sessionId], textFrame(serializeTurnQueued({ sessionId, turn, position })), sender),
-    warn,
+    logger: log,
     now,
   });
   const owners = new OwnerCalls(directory, gateways);

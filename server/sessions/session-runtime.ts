@@ -4,6 +4,7 @@ import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { AgentCommand, ModelUsage, QueuedTurn, StateSnapshot } from "../../generated/gateway/types.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
@@ -40,6 +41,7 @@ import { TurnQueue, toQueuedTurn } from "./turn-queue.ts";
 export interface SessionRuntimeOptions {
   record: SessionRecord;
   log: SessionLog;
+  logger: Logger;
   /** Turns that had not ended when the session was loaded. */
   openTurns: Pick<OpenTurns, "queued" | "withdrawn" | "hadTurns">;
   /** Reads the agent's last settings from the log; undefined for a new session. */
@@ -97,11 +99,11 @@ export class SessionRuntime {
     this.#charges = new TurnCharges({
       credits: options.credits,
       onUnfunded: (turnId, { code, message }) => this.#loop.dispatch({ kind: "revoke", turnId, code, message }),
-      warn: options.driver.warn,
+      log: options.logger,
     });
     this.#projection = new SessionProjection(options.record, options.onTurn);
     const { queued, withdrawn, hadTurns } = options.openTurns;
-    this.lastSettings = new LastSettings(options.readLastEvent, options.driver.warn);
+    this.lastSettings = new LastSettings(options.readLastEvent, options.logger);
     this.#loop = new SessionLoop(initialState(options.record.status, queued, options.record.archived ? "archived" : null, withdrawn), {
       log: options.log,
       projection: this.#projection,
@@ -148,7 +150,7 @@ export class SessionRuntime {
       driver: this.#driver,
       charges: this.#charges,
       hosts: this.#hosts,
-      warn: options.driver.warn,
+      logger: options.logger,
     });
   }
 
@@ -218,7 +220,7 @@ export class SessionRuntime {
       this.#hosts.open(turnId);
       this.#projection.resume(turnId, turn.requests);
       const charging = this.#charges.resume(turn.turn, turn.usage);
-      await charging.catch((error: unknown) => this.#options.driver.warn("reserving credits failed", error));
+      await charging.catch((error: unknown) => this.#options.logger.warn({ error }, "reserving credits failed"));
       if (this.#loop.state.active?.phase !== "starting") this.#charges.prompted(turnId, turn.turn.startedBy === "agent");
     }
     if (former === null) {

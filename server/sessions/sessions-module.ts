@@ -43,7 +43,7 @@ export interface SessionsModuleOptions {
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule(
-  { storage, log, warn, now }: ModuleContext,
+  { storage, log, now }: ModuleContext,
   parts: SessionParts,
   { people, settings, integrations, credentials }: SessionsModuleOptions,
 ) {
@@ -64,17 +64,17 @@ export function sessionsModule(
     onDeleted: (tenantId, sessionId) => {
       void settings.configuration.forgetSession(tenantId, sessionId);
       podium?.records.releaseSession(sessionId).catch((error: unknown) => {
-        warn(tenantId, sessionId, "deleting the instance of a session on Podium failed", error);
+        log.warn({ tenantId, sessionId, error }, "deleting the instance of a session on Podium failed");
       });
     },
     now,
-    warn,
+    logger: log,
   });
   const turns = new TurnsService(sessions);
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
-  const restoring = new RestoreService({ storage, files, warn });
+  const restoring = new RestoreService({ storage, files, logger: log });
   const forker = new SessionForker({ storage, directory, sessions, history });
   const checks = new AgentChecks({ catalogue, provisions, layout, now });
   return {

@@ -19,6 +19,7 @@ import { isConditionFailure } from "../../packages/event-log/storage-error.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { FirstTurn } from "../agents/model/session-title.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { checkPreconditions, hasPreconditions, type Preconditions } from "../core/request/resource.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
@@ -59,7 +60,7 @@ export interface SessionsServiceOptions {
   onDeleted: (tenantId: string, sessionId: string) => void;
   now: () => number;
   /** Logs a failure that is not reported to a client. */
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  logger: Logger;
 }
 
 /** Returns statements for the transaction that stores a session. */
@@ -135,7 +136,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
 
   /** Replaces the name from the first prompt by that of a model, if there is one and no user has named the session meanwhile. */
   async #improveName(prompt: string, answered: Promise<string | null>, session: SessionRuntime, tenantId: string): Promise<void> {
-    const { titleFor, activity, warn } = this.#options;
+    const { titleFor, activity, logger } = this.#options;
     const answer = await answered;
     if (answer === null || !session.naming.isNamedByPrompt) return;
     session.runningRequests++;
@@ -145,7 +146,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       if (name === null || !session.naming.isNamedByPrompt) return;
       if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);
     } catch (error) {
-      warn(tenantId, session.record.id, "no model has named a session", error);
+      logger.warn({ tenantId, sessionId: session.record.id, error }, "no model has named a session");
     } finally {
       session.runningRequests--;
     }
@@ -154,7 +155,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   /** Names a session, unless a user has named it in the meantime. Never rejects. */
   async #setName(name: string, session: SessionRuntime, tenantId: string): Promise<boolean> {
     const { record } = session;
-    const { storage, broadcaster, warn } = this.#options;
+    const { storage, broadcaster, logger } = this.#options;
     const naming = replaceName(record, name);
     try {
       await this.#changes.run(record.id, async () => {
@@ -163,7 +164,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       });
     } catch (error) {
       // A user has named the session in the meantime.
-      if (!isConditionFailure(error)) warn(tenantId, record.id, "naming a session failed", error);
+      if (!isConditionFailure(error)) logger.warn({ tenantId, sessionId: record.id, error }, "naming a session failed");
       return false;
     }
     void broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId, showsNames: true });
@@ -289,7 +290,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   async #remove({ session, origin, membership: { tenantId } }: SessionCall): Promise<void> {
-    const { storage, sessions, repositories, releaseCredits, onDeleted, warn } = this.#options;
+    const { storage, sessions, repositories, releaseCredits, onDeleted, logger } = this.#options;
     const { id } = session.record;
     await session.close("deleted");
     await repositories.end(id);
@@ -297,7 +298,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     await session.log.whenPersisted();
     // Record the deletion first, so that a gateway that is killed here completes it after its restart.
     await session.log.recordDeletion(origin);
-    await releaseCredits(tenantId, id).catch((error: unknown) => warn(tenantId, id, "releasing credits failed", error));
+    await releaseCredits(tenantId, id).catch((error: unknown) =>
+      logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"),
+    );
     sessions.forget(tenantId, id);
     onDeleted(tenantId, id);
     await storage.release({ kind: "session", sessionId: id });

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { addJob } from "../../../server/core/jobs/add-job.ts";
 import { JobRunner } from "../../../server/core/jobs/job-runner.ts";
+import { testLog } from "../../../server/core/observability/testing/test-log.ts";
 import { BY_GATEWAY, journalEntry } from "../../../server/core/storage/journal-entry.ts";
 import type { Statement } from "../../../server/core/storage/requests.ts";
 import { Storage } from "../../../server/core/storage/storage.ts";
@@ -30,7 +31,7 @@ const change = (count: number): Statement => ({
 
 const figures = await inTemporaryFolder(async (root) => {
   const { storage } = await Storage.open({ root, openDatabases: LIMITS.openDatabases, onFault: ({ error }) => fail(error) });
-  const runner = new JobRunner({ storage, now: Date.now, warn: (_tenantId, _sessionId, _message, error) => fail(error) });
+  const runner = new JobRunner({ storage, now: Date.now, log: testLog(fail) });
   const result = [...(await changes(storage)), ...(await jobs(storage, runner)), ...(await schedules(storage, runner))];
   await runner.close();
   await storage.close();

@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { Operation } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
 import { createLogger } from "../../core/observability/logger.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { concordanceAt } from "../../features/settings/concordance-connection.ts";
 import { ConfigStore } from "../../features/settings/config-store.ts";
@@ -37,7 +38,7 @@ async function serviceAt(url: string, options: Partial<DatabaseStoreOptions>) {
   const gateways = { ...ALONE, isCluster: true };
   const store = new ConfigStore({ config, gateways, clusterStore: async () => connect, now: Date.now, log, recorder: NO_RECORDER });
   onTestFinished(() => store.close());
-  return { store, service: new ConfigurationService({ store, sessions: {} as never, warn: () => undefined }) };
+  return { store, service: new ConfigurationService({ store, sessions: {} as never, log: testLog() }) };
 }
 
 /** Returns a random call. */

@@ -1,4 +1,5 @@
 import type { TenantState } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../features/tenants/flag-store.ts";
@@ -17,7 +18,7 @@ export interface PlatformFollowerOptions {
   readonly lifecycle: Pick<TenantLifecycle, "follow">;
   readonly purges: Pick<Purges, "begin">;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** State of a tenant after each type of entry in the operators' journal. */
@@ -51,10 +52,10 @@ export class PlatformFollower {
   }
 
   #followFlags(isOwn: boolean): void {
-    const { flags, warn } = this.#options;
+    const { flags, log } = this.#options;
     const before = this.#flags;
     this.#flags = this.#readFlags();
-    if (!isOwn) flags.follow(before, this.#flags).catch((error: unknown) => warn("", "", "announcing flags failed", error));
+    if (!isOwn) flags.follow(before, this.#flags).catch((error: unknown) => log.warn({ error }, "announcing flags failed"));
   }
 
   #followState(tenantId: string, state: TenantState): void {

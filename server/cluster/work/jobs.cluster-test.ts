@@ -10,6 +10,7 @@ import { JournalReaders } from "../../core/jobs/journal-readers.ts";
 import { SharedJobs } from "../../core/jobs/shared-jobs.ts";
 import { ACME } from "../../core/jobs/testing/test-jobs.ts";
 import { createLogger } from "../../core/observability/logger.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { GatewayDatabase } from "../../core/platform/gateway-database.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import { isResponsible } from "../../core/util/responsible.ts";
@@ -24,11 +25,17 @@ async function join(cluster: TestCluster, define: (id: string) => JobDefinition<
   const dataDir = await temporaryFolder();
   const config = readConfig({ ...cluster.env, DATA_DIR: dataDir }).cluster as ClusterConfig;
   const warnings: unknown[] = [];
-  const warn = (...warning: unknown[]) => void warnings.push(warning);
-  const gateways = await openCluster({ config, dataDir, version: "0.0.0-test", log: createLogger("silent"), onFault: warn });
+  const log = testLog((line) => warnings.push(line));
+  const gateways = await openCluster({
+    config,
+    dataDir,
+    version: "0.0.0-test",
+    log: createLogger("silent"),
+    onFault: (fault) => void warnings.push(fault),
+  });
   const { id, storage } = gateways;
-  const runner = new JobRunner({ storage, gateways, warn, now: Date.now });
-  const readers = new JournalReaders({ storage, gateways, warn });
+  const runner = new JobRunner({ storage, gateways, log, now: Date.now });
+  const readers = new JournalReaders({ storage, gateways, log });
   for (const definition of define(id)) runner.defineJob(definition);
   let closed: Promise<void> | undefined;
   const close = () => {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { testLog } from "../observability/testing/test-log.ts";
 import { addJob } from "./add-job.ts";
 import { JOB_RETENTION_MS, removeEndedJobs } from "./job-retention.ts";
 import { ACME, openTestJobs } from "./testing/test-jobs.ts";
@@ -16,7 +17,7 @@ test("jobs are removed 30 days after their end, and open ones never", async () =
     ...addJob({ type: "open", input: {}, runAt: now + 60_000 }),
   ]);
   const warnings: unknown[] = [];
-  await removeEndedJobs({ storage, now: () => now, warn: (...warning) => warnings.push(warning) }, ["acme"]);
+  await removeEndedJobs({ storage, now: () => now, log: testLog((line) => warnings.push(line)) }, ["acme"]);
   expect((await jobs()).map(({ type }) => type)).toEqual(["test", "open"]);
   expect(warnings).toEqual([]);
 });

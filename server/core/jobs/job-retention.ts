@@ -1,10 +1,11 @@
+import type { Logger } from "../observability/logger.ts";
 import type { Storage } from "../storage/storage.ts";
 import { removeJobsEndedBefore } from "./job-store.ts";
 
 export interface JobRetentionOptions {
   readonly storage: Pick<Storage, "transact">;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -15,7 +16,7 @@ export const JOB_RETENTION_MS = 30 * 24 * 60 * 60 * 1000;
 const STEP = 1000;
 
 /** Removes the jobs of tenants that ended long ago. Logs failures. */
-export async function removeEndedJobs({ storage, warn, now }: JobRetentionOptions, tenantIds: readonly string[]): Promise<void> {
+export async function removeEndedJobs({ storage, log, now }: JobRetentionOptions, tenantIds: readonly string[]): Promise<void> {
   const until = now() - JOB_RETENTION_MS;
   for (const tenantId of tenantIds) {
     try {
@@ -23,7 +24,7 @@ export async function removeEndedJobs({ storage, warn, now }: JobRetentionOption
         [removed = 0] = await storage.transact({ kind: "registry", tenantId }, [removeJobsEndedBefore(until, STEP)]);
       }
     } catch (error) {
-      warn(tenantId, "", "removing ended jobs failed", error);
+      log.warn({ tenantId, error }, "removing ended jobs failed");
     }
   }
 }

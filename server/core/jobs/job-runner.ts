@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
+import type { Logger } from "../observability/logger.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
 import { type JobDefinition, JobError, LaterError } from "./job.ts";
@@ -13,7 +14,7 @@ export interface JobRunnerOptions {
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   /** Reports an attempt that begins. The returned function reports its end. */
@@ -96,7 +97,7 @@ export class JobRunner {
     for (const tenantId of tenantIds) {
       if (this.#isClosing) return;
       await this.openTenant(tenantId).catch((error: unknown) => {
-        if (!this.#isClosing) this.#options.warn(tenantId, "", "starting the jobs of a tenant failed", error);
+        if (!this.#isClosing) this.#options.log.warn({ tenantId, error }, "starting the jobs of a tenant failed");
       });
     }
   }
@@ -190,7 +191,7 @@ export class JobRunner {
     if (this.#shared !== null) await tenant.taking;
     const before = [...tenant.running];
     if (before.length === 0) return;
-    const { storage, warn } = this.#options;
+    const { storage, log } = this.#options;
     const ids = JSON.stringify(before.map(([id]) => id));
     try {
       const running = new Set(
@@ -198,7 +199,7 @@ export class JobRunner {
       );
       for (const [id, job] of before) if (!running.has(id)) job.abort(new JobError("The job was cancelled."));
     } catch (error) {
-      warn(tenant.id, "", "cancelling a running job failed", error);
+      log.warn({ tenantId: tenant.id, error }, "cancelling a running job failed");
     }
   }
 
@@ -232,7 +233,7 @@ export class JobRunner {
 
   #takeAgain(tenant: TenantJobs, error: unknown): void {
     if (this.#isClosing) return;
-    this.#options.warn(tenant.id, "", "taking jobs failed", error);
+    this.#options.log.warn({ tenantId: tenant.id, error }, "taking jobs failed");
     tenant.expect(this.#options.now() + TAKE_AGAIN_MS);
   }
 

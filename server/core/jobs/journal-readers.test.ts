@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
+import { testLog } from "../observability/testing/test-log.ts";
 import { BY_GATEWAY, eventEntry, type StoredEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import { openTestStorage } from "../storage/testing/test-storage.ts";
@@ -10,7 +11,7 @@ async function openReaders(readers: readonly ReaderDefinition[], root?: string) 
   const warnings: string[] = [];
   const journalReaders = new JournalReaders({
     storage: test.storage,
-    warn: (_tenantId, _sessionId, message) => void warnings.push(message),
+    log: testLog(({ msg, reader }) => warnings.push(`${reader}: ${msg}`)),
     retryMs: 1,
   });
   for (const reader of readers) journalReaders.defineReader(reader);
@@ -74,7 +75,7 @@ test("a reader that fails gets the same entries again, and delays no other", asy
   ]);
   await record("one", "two");
   await expect.poll(effects).toEqual(["one", "two", "late one", "late two"]);
-  expect(warnings).toEqual(Array.from({ length: 3 }, () => "reading the journal for fails failed"));
+  expect(warnings).toEqual(Array.from({ length: 3 }, () => "fails: reading the journal failed"));
 });
 
 test("statements that fail do not move the reader", async () => {

@@ -1,5 +1,6 @@
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../observability/logger.ts";
 import type { ChangeNotification } from "../storage/change-notifications.ts";
 import type { StoredEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -37,7 +38,7 @@ export interface JournalReadersOptions {
   /** Whether clients of a tenant are connected to this gateway. True by default. */
   readonly hasClients?: (tenantId: string) => boolean;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
   /** Whether the journal of a tenant may be read. True by default. */
   readonly isActive?: (tenantId: string) => boolean;
   /** Delay before a reader that failed is called again, in ms. It doubles with each failure. */
@@ -133,13 +134,13 @@ export class JournalReaders {
 
   /** Announces the entries that a reader on any gateway has read. */
   #announce(tenantId: string, { reader: name, after, until }: ChangeNotification<"journal.read">): void {
-    const { storage, hasClients, warn } = this.#options;
+    const { storage, hasClients, log } = this.#options;
     const database = { kind: "registry", tenantId } as const;
     const announce = this.#definitions.find((definition) => definition.name === name)?.announce;
     if (announce === undefined || hasClients?.(tenantId) === false) return;
     const announcing = this.#announcements
       .run(`${name} ${tenantId}`, async () => announce(tenantId, await storage.query<StoredEntry>(database, READ, [after, until])))
-      .catch((error: unknown) => warn(tenantId, "", `announcing the journal for ${name} failed`, error))
+      .catch((error: unknown) => log.warn({ tenantId, reader: name, error }, "announcing the journal failed"))
       .finally(() => this.#running.delete(announcing));
     this.#running.set(announcing, tenantId);
   }
@@ -171,7 +172,7 @@ export class JournalReaders {
       }
     } catch (error) {
       if (this.#isClosing) return;
-      this.#options.warn(tenantId, "", `reading the journal for ${definition.name} failed`, error);
+      this.#options.log.warn({ tenantId, reader: definition.name, error }, "reading the journal failed");
       reading.timer = setTimeout(() => {
         reading.timer = undefined;
         this.#wake(tenantId, definition);

@@ -1,4 +1,5 @@
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../observability/logger.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -22,7 +23,7 @@ export interface RunningJobOptions {
   /** Value of the column `owner`, by which the attempt is recognized. */
   readonly owner: string;
   readonly storage: Pick<Storage, "transact">;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   /** Whether the storage is about to close, so that no result can be stored anymore. */
@@ -114,19 +115,19 @@ export class RunningJob {
 
   /** Stores that the attempt has failed. Repeats that until it succeeds, or until it is known that the job was cancelled. */
   async #fail(definition: JobDefinition<never> | undefined, error: unknown): Promise<AttemptResult> {
-    const { tenantId, taken, warn } = this.#options;
+    const { tenantId, taken, log } = this.#options;
     const failure = failureOf(error);
     const { statements, ...result } = this.#afterFailure(definition, failure);
     for (;;) {
       try {
         await this.#transact(statements);
-        if (failure.kind === "retry" && failure.isUnexpected) warn(tenantId, "", `a job of the type ${taken.type} failed`, error);
+        if (failure.kind === "retry" && failure.isUnexpected) log.warn({ tenantId, jobType: taken.type, error }, "job failed");
         return result;
       } catch (reason) {
         if (isConditionFailure(reason)) return { outcome: "cancelled", next: null };
         // The next start repeats the job.
         if (this.#options.isOver()) return { outcome: "postponed", next: null };
-        warn(tenantId, "", "storing the result of a job failed", reason);
+        log.warn({ tenantId, error: reason }, "storing the result of a job failed");
         await new Promise((resolve) => setTimeout(resolve, STORE_AGAIN_MS).unref());
       }
     }
@@ -157,13 +158,13 @@ export class RunningJob {
   }
 
   #storeReport(): void {
-    const { tenantId, taken, owner, warn } = this.#options;
+    const { tenantId, taken, owner, log } = this.#options;
     const latest = this.#unreported;
     this.#unreported = undefined;
     this.#reportTimer = undefined;
     if (latest === undefined) return;
     this.#transact([reportProgress(taken.id, owner, latest.fraction, latest.message)]).catch((error: unknown) => {
-      warn(tenantId, "", "storing the progress of a job failed", error);
+      log.warn({ tenantId, error }, "storing the progress of a job failed");
     });
     this.#reportTimer = setTimeout(() => this.#storeReport(), REPORT_MS);
   }

@@ -11,7 +11,7 @@ export interface Jobs {
 }
 
 /** @param hasClients whether clients of a tenant are connected to this gateway */
-export function jobsModule({ storage, gate, gateways, metrics, warn, now }: ModuleContext, hasClients: (tenantId: string) => boolean) {
+export function jobsModule({ storage, gate, gateways, metrics, log, now }: ModuleContext, hasClients: (tenantId: string) => boolean) {
   const isActive = (tenantId: string) => gate.isActive(tenantId);
   const onAttempt = (type: string, delayMs: number | null) => {
     const begin = performance.now();
@@ -23,11 +23,11 @@ export function jobsModule({ storage, gate, gateways, metrics, warn, now }: Modu
       metrics.jobDuration.observe({ type }, (performance.now() - begin) / 1000);
     };
   };
-  const runner = new JobRunner({ storage, gateways, warn, now, isActive, onAttempt });
+  const runner = new JobRunner({ storage, gateways, log, now, isActive, onAttempt });
   return {
     runner,
-    journalReaders: new JournalReaders({ storage, gateways, warn, isActive, hasClients }),
+    journalReaders: new JournalReaders({ storage, gateways, log, isActive, hasClients }),
     operations: { jobs: new JobsOperations({ storage, runner, now }) },
-    sweep: (tenantIds) => removeEndedJobs({ storage, warn, now }, tenantIds),
+    sweep: (tenantIds) => removeEndedJobs({ storage, log, now }, tenantIds),
   } satisfies Module & Jobs;
 }

@@ -31,8 +31,6 @@ export interface ModuleContext {
   readonly tracing: Tracing;
   /** Child logger whose lines name the module. */
   readonly log: Logger;
-  /** Logs a failure that is not reported to any client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
   /** Reports a failed storage operation. */
   readonly onFault: FaultListener;
   /** Returns the time in Unix milliseconds. */

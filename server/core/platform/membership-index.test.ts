@@ -3,6 +3,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { testLog } from "../observability/testing/test-log.ts";
 import { openTestStorage } from "../storage/testing/test-storage.ts";
 import { GatewayDatabase } from "./gateway-database.ts";
 import { MembershipIndex } from "./membership-index.ts";
@@ -17,7 +18,7 @@ async function openIndex(root?: string) {
     database: new GatewayDatabase(storage),
     storage,
     tenants: async () => tenants,
-    warn: (tenantId, _sessionId, message) => warnings.push(`${tenantId}: ${message}`),
+    log: testLog(({ tenantId, msg }) => warnings.push(`${tenantId}: ${msg}`)),
   });
   return { index, storage, folder, close, warnings };
 }

@@ -1,3 +1,4 @@
+import type { Logger } from "../observability/logger.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { readFact, writeFact } from "./gateway-facts.ts";
@@ -9,7 +10,7 @@ export interface MembershipIndexOptions {
   /** Lists the tenants that have data. */
   readonly tenants: () => Promise<string[]>;
   /** Logs a failure that is not reported to any client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /**
@@ -31,18 +32,18 @@ export class MembershipIndex {
   async add(tenantId: string, userId: string): Promise<void> {
     await this.#insert(tenantId, [userId]).catch((error: unknown) => {
       this.#isBehind = true;
-      this.#options.warn(tenantId, "", "adding a member to the index failed", error);
+      this.#options.log.warn({ tenantId, error }, "adding a member to the index failed");
     });
   }
 
   /** Returns the tenants in which a person may be a member, in alphabetical order: all tenants if the index cannot be used. */
   async tenantsOf(userId: string): Promise<string[]> {
-    const { tenants, warn } = this.#options;
+    const { tenants, log } = this.#options;
     if (!this.#isBehind) {
       try {
         return await this.#tenantsOf(userId);
       } catch (error) {
-        warn("", "", "searching the index of members failed", error);
+        log.warn({ error }, "searching the index of members failed");
       }
     }
     return (await tenants()).sort();
@@ -66,12 +67,12 @@ export class MembershipIndex {
    * failures.
    */
   fill(): Promise<void> {
-    this.#filling ??= this.#fill().catch((error: unknown) => this.#options.warn("", "", "indexing members failed", error));
+    this.#filling ??= this.#fill().catch((error: unknown) => this.#options.log.warn({ error }, "indexing members failed"));
     return this.#filling;
   }
 
   async #fill(): Promise<void> {
-    const { database, storage, tenants, warn } = this.#options;
+    const { database, storage, tenants, log } = this.#options;
     await database.transact([]);
     let isComplete = true;
     for (const tenantId of await tenants()) {
@@ -86,7 +87,7 @@ export class MembershipIndex {
       } catch (error) {
         // One damaged registry must not affect the members of others.
         isComplete = false;
-        warn(tenantId, "", "indexing the members of a tenant failed", error);
+        log.warn({ tenantId, error }, "indexing the members of a tenant failed");
       }
     }
     if (isComplete) await writeFact(database, "memberships", "complete");

@@ -1,3 +1,4 @@
+import type { Logger } from "../observability/logger.ts";
 import type { Membership } from "../request/membership.ts";
 import { BY_GATEWAY, type Origin } from "../storage/journal-entry.ts";
 import { isOperator, listOperators, removeOperator, tenantsOfOperator } from "./operator-store.ts";
@@ -13,7 +14,7 @@ export interface OperatorAuthorityOptions {
   readonly isRemoved: (tenantId: string, userId: string) => Promise<boolean>;
   readonly now: () => number;
   /** Logs a failure that is not reported to any client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /**
@@ -35,7 +36,7 @@ export class OperatorAuthority {
 
   /** Ends the authority of a removed member, so that joining again does not restore it. Logs failures. */
   async onMemberRemoved(userId: string, origin: Origin): Promise<void> {
-    await this.#review(userId, origin).catch((error: unknown) => this.#options.warn("", "", "removing an operator failed", error));
+    await this.#review(userId, origin).catch((error: unknown) => this.#options.log.warn({ error }, "removing an operator failed"));
   }
 
   /** Ends the authority of all removed members, which a crash or an earlier version has left. */
@@ -56,9 +57,9 @@ export class OperatorAuthority {
 
   /** A damaged registry must not take the authority that is needed to suspend or purge its tenant. */
   #isRemoved(tenantId: string, userId: string): Promise<boolean> {
-    const { isRemoved, warn } = this.#options;
+    const { isRemoved, log } = this.#options;
     return isRemoved(tenantId, userId).catch((error: unknown) => {
-      warn(tenantId, "", "reading the membership of an operator failed", error);
+      log.warn({ tenantId, error }, "reading the membership of an operator failed");
       return false;
     });
   }

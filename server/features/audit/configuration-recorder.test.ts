@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { CompactedError } from "#concordance-client";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import type { ChangeSource } from "../settings/change-recorder.ts";
 import { ConfigurationRecorder } from "./configuration-recorder.ts";
@@ -36,7 +37,7 @@ async function openRecorder() {
   const { storage } = await openTestStorage();
   await storage.transact(registry, []);
   const faults: unknown[] = [];
-  const recorder = () => new ConfigurationRecorder({ storage, warn: (...fault) => faults.push(fault) });
+  const recorder = () => new ConfigurationRecorder({ storage, log: testLog((line) => faults.push(line)) });
   const entries = async () => {
     const rows = await storage.query<{ type: string; subject: string }>(
       registry,

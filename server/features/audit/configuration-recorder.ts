@@ -1,5 +1,6 @@
 import { CompactedError } from "#concordance-client";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -10,7 +11,7 @@ import { type AuditedValue, changeEntry, recordedChange } from "./configuration-
 
 export interface ConfigurationRecorderOptions {
   storage: Pick<Storage, "transact" | "query">;
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  log: Logger;
 }
 
 /** State of an entry after its latest recorded change. */
@@ -44,7 +45,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
       })
       .catch((error: unknown) => {
         // The next change, or the next start, continues at the same position.
-        this.#options.warn(tenantId, "", "failed to record changes of the configuration in the journal", error);
+        this.#options.log.warn({ tenantId, error }, "failed to record changes of the configuration in the journal");
       });
   }
 

@@ -1,3 +1,4 @@
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -5,7 +6,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 export interface DenialsOptions {
   storage: Pick<Storage, "transact">;
   /** Logs a failure that is not reported to a client. */
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  log: Logger;
   /** Time during which repeated denials are counted, in ms. */
   windowMs?: number;
 }
@@ -92,7 +93,7 @@ export class Denials {
     try {
       await this.#options.storage.transact({ kind: "registry", tenantId }, [entry]);
     } catch (error) {
-      this.#options.warn(tenantId, "", "failed to record a denial in the journal", error);
+      this.#options.log.warn({ tenantId, error }, "failed to record a denial in the journal");
     }
   }
 }

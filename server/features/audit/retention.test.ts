@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { unavailable } from "../settings/config-errors.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
@@ -35,7 +36,7 @@ async function journalOf(ages: readonly number[], setting?: unknown, readers: Re
     },
     readers: () => Object.keys(readers),
     now: () => NOW,
-    warn: (...fault) => faults.push(fault),
+    log: testLog((line) => faults.push(line)),
   });
   await retention.sweepAll(["acme"]);
   const rows = await storage.query<{ time: number }>(registry, "SELECT time FROM journal ORDER BY sequence", []);

@@ -1,3 +1,4 @@
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { RETENTION_DAYS, readSetting } from "../settings/known-settings.ts";
@@ -9,7 +10,7 @@ export interface RetentionOptions {
   readers: () => readonly string[];
   /** Unix milliseconds. */
   now: () => number;
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  log: Logger;
 }
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -37,9 +38,9 @@ export class Retention {
 
   /** Removes the old entries of tenants. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { warn } = this.#options;
+    const { log } = this.#options;
     for (const tenantId of tenantIds) {
-      await this.sweep(tenantId).catch((error: unknown) => warn(tenantId, "", "removing old entries of the journal failed", error));
+      await this.sweep(tenantId).catch((error: unknown) => log.warn({ tenantId, error }, "removing old entries of the journal failed"));
     }
   }
 

@@ -11,12 +11,12 @@ import { sealedColumn } from "./sealed-column.ts";
 import { TenantsRotation } from "./tenants-rotation.ts";
 
 export function credentialsModule(
-  { storage, gateways, secrets, modules, warn, now }: ModuleContext,
+  { storage, gateways, secrets, modules, log, now }: ModuleContext,
   { directory, catalogue, provisions }: SessionParts,
   { operators }: People,
   { configStore }: Settings,
 ) {
-  const credentials = new Credentials({ store: configStore, secrets, now, warn });
+  const credentials = new Credentials({ store: configStore, secrets, now, log });
   provisions.add(agentCredentials(credentials, catalogue));
   const inColumns: SealedRecords = async (tenantId) => {
     const columns = modules.flatMap(({ encryptedColumns = [] }) => encryptedColumns);

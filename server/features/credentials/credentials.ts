@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Entry } from "#concordance-client";
+import type { Logger } from "../../core/observability/logger.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import type { SealedRecords } from "../../core/security/sealed-record.ts";
 import type { SealedSecrets, SecretOwner } from "../../core/security/sealed-secrets.ts";
@@ -42,7 +43,7 @@ export interface CredentialsOptions {
   /** Unix milliseconds. */
   readonly now: () => number;
   /** Logs a failure that is not reported to any client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Time between two writes of the last use, in ms. */
@@ -175,7 +176,7 @@ export class Credentials {
 
   /** Records a use in the background. */
   #recordUse(tenantId: string, name: string): void {
-    const { now, store, warn } = this.#options;
+    const { now, store, log } = this.#options;
     const id = useId(tenantId, name);
     const time = now();
     if (time - (this.#uses.get(id) ?? 0) < USE_INTERVAL_MS) return;
@@ -183,7 +184,7 @@ export class Credentials {
     store
       .tenant(tenantId)
       .then((tenant) => tenant.set(credentialUsesNamespace(tenantId), name, time, { actor: GATEWAY_ACTOR }))
-      .catch((error: unknown) => warn(tenantId, "", "failed to record the use of a credential", error));
+      .catch((error: unknown) => log.warn({ tenantId, error }, "failed to record the use of a credential"));
   }
 }
 

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
@@ -13,7 +14,7 @@ export interface ConnectionHoldersOptions {
   readonly connectionOf: (tenantId: string, name: string) => Promise<Connection | null>;
   /** Whether the connections of a tenant may be open. */
   readonly isActive: (tenantId: string) => boolean;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Identifies the connection of a tenant to a service. */
@@ -66,7 +67,7 @@ export class ConnectionHolders {
       await this.#holderOf(key);
     } catch (error) {
       if (this.#isLeaving) return;
-      this.#options.warn(key.tenantId, "", "opening a connection to another service failed", error);
+      this.#options.log.warn({ tenantId: key.tenantId, error }, "opening a connection to another service failed");
       void delay(RETRY_MS, undefined, { ref: false }).then(() => this.update(key));
     }
   }

@@ -18,12 +18,12 @@ export const INTEGRATION_SECRETS: EncryptedColumn = { table: "integrations", col
 
 /** @param changed see `GithubRepositoriesOptions` */
 export function integrationsModule(
-  { storage, gateways, gate, config, secrets, warn, now }: ModuleContext,
+  { storage, gateways, gate, config, secrets, log, now }: ModuleContext,
   { directory, owners, provisions }: SessionParts,
   changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>,
 ) {
   const store = new IntegrationStore(storage, secrets);
-  const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, warn });
+  const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, log });
   const github = new GithubIntegration(service, config.integrationNetworks);
   service.add(github);
   const branches = new SessionBranches(storage.layout);
@@ -44,7 +44,7 @@ export function integrationsModule(
     storage,
     recordOf,
     changed,
-    warn,
+    log,
     ...(gateways.isCluster && { continueOnOwner }),
   });
   // Another gateway would begin a second clone in the same folder.
@@ -53,7 +53,7 @@ export function integrationsModule(
     const resumeAll = async () => {
       for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await repositories.resume(tenantId);
     };
-    resumeAll().catch((error: unknown) => warn("", "", "continuing with repositories failed", error));
+    resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
   });
   provisions.add((starting) => repositories.provide(starting));
   const journal = new GithubJournal(storage);

@@ -1,4 +1,5 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
@@ -17,7 +18,7 @@ export interface IntegrationsServiceOptions {
   readonly isActive: (tenantId: string) => boolean;
   readonly now: () => number;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Connects tenants to other services, and remembers whether the connections work. */
@@ -117,7 +118,7 @@ export class IntegrationsService {
 
   /** Tells all services of a tenant's connections, after the start of the gateway. Never rejects. */
   async openTenant(tenantId: string): Promise<void> {
-    const { store, warn } = this.#options;
+    const { store, log } = this.#options;
     try {
       for (const { name } of await store.list(tenantId)) {
         if (this.#holders !== null) await this.#update(tenantId, name);
@@ -129,7 +130,7 @@ export class IntegrationsService {
         }
       }
     } catch (error) {
-      warn(tenantId, "", "reading the connections to other services failed", error);
+      log.warn({ tenantId, error }, "reading the connections to other services failed");
     }
   }
 
@@ -168,13 +169,13 @@ export class IntegrationsService {
   /** Like `connection`, but logs a failure and returns null. */
   #readable(tenantId: string, name: string): Promise<Connection | null> {
     return this.connection(tenantId, name).catch((error: unknown) => {
-      this.#options.warn(tenantId, "", "opening a connection to another service failed", error);
+      this.#options.log.warn({ tenantId, error }, "opening a connection to another service failed");
       return null;
     });
   }
 
   async #report(tenantId: string, name: string, message: string | null): Promise<void> {
-    const { store, now, warn } = this.#options;
+    const { store, now, log } = this.#options;
     const key = `${tenantId}/${name}`;
     try {
       if (this.#holders !== null) {
@@ -188,7 +189,7 @@ export class IntegrationsService {
       await store.writeFailure(tenantId, name, message, now());
     } catch (error) {
       this.#failures.delete(key);
-      warn(tenantId, "", "storing the state of a connection failed", error);
+      log.warn({ tenantId, error }, "storing the state of a connection failed");
     }
   }
 

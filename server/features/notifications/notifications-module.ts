@@ -24,7 +24,7 @@ const KEPT_MS = 90 * 24 * 60 * 60 * 1000;
 const OWNER_MS = 5000;
 
 export function notificationsModule(
-  { storage, platform, config, gateways, encryptionKeys, warn, now }: ModuleContext,
+  { storage, platform, config, gateways, encryptionKeys, log, now }: ModuleContext,
   { broadcaster, directory, background: sessions }: Sessions,
   { members }: People,
   { configStore }: Settings,
@@ -36,9 +36,9 @@ export function notificationsModule(
   const links = new AnswerLinks(encryptionKeys, now);
   const fetch = restrictedFetch(webhookNetworks);
   const channels = {
-    email: new EmailChannel({ config, members, warn }),
-    push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, warn }),
-    webhook: new WebhookChannel({ settings, fetch, publicUrl, warn }),
+    email: new EmailChannel({ config, members, log }),
+    push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, log }),
+    webhook: new WebhookChannel({ settings, fetch, publicUrl, log }),
   };
   const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });
   const reminders = new Reminders({ sessions, members, delivery, patienceMs: reminderMs });
@@ -52,7 +52,7 @@ export function notificationsModule(
     );
   const watch = new JournalWatch({ storage, members, broadcaster, isWatchedElsewhere, settings, inbox, feed, delivery, reminders });
   // The first start of the gateway creates them.
-  pushKeys.get().catch((error: unknown) => warn("", "", "creating the keys for push messages failed", error));
+  pushKeys.get().catch((error: unknown) => log.warn({ error }, "creating the keys for push messages failed"));
   return {
     answers: new RequestAnswers({ links, inbox, directory, members, sessions }),
     operations: {
@@ -77,7 +77,7 @@ export function notificationsModule(
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) {
         const removing = inbox.removeBefore(tenantId, now() - KEPT_MS);
-        await removing.catch((error: unknown) => warn(tenantId, "", "removing old notifications failed", error));
+        await removing.catch((error: unknown) => log.warn({ tenantId, error }, "removing old notifications failed"));
       }
     },
   } satisfies Module & { answers: RequestAnswers };

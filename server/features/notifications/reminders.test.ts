@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { WebhookNotification } from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import { JobRunner } from "../../core/jobs/job-runner.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import type { NewItem } from "./inbox/inbox-store.ts";
 import { Reminders, type RemindersOptions } from "./requests/reminders.ts";
@@ -43,7 +44,7 @@ test("after 29 s nobody is told that an agent waits, after 31 s whoever runs the
   const ACME = { kind: "registry", tenantId: "acme" } as const;
   const { storage } = await openTestStorage();
   let now = Date.now();
-  const runner = new JobRunner({ storage, warn: () => undefined, now: () => now });
+  const runner = new JobRunner({ storage, log: testLog(), now: () => now });
   onTestFinished(() => runner.close());
   const told: string[] = [];
   const request = { type: "question_requested", turnId: "t", requestId: "q", question: "Which?" };

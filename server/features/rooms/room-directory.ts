@@ -114,7 +114,7 @@ export class RoomDirectory {
 
   /** Removes old events, and logs without a room. A failure affects only its tenant. */
   async sweep(tenantIds: readonly string[]): Promise<void> {
-    const { storage, gate, gateways, shared, warn } = this.#options;
+    const { storage, gate, gateways, shared, log } = this.#options;
     for (const tenantId of tenantIds) {
       if (this.#isClosed || !gate.isActive(tenantId)) continue;
       try {
@@ -125,7 +125,7 @@ export class RoomDirectory {
           return gateways.call(error.owner, SWEEP, tenantId);
         });
       } catch (error) {
-        if (!this.#isClosed) warn(tenantId, "", "sweeping the logs of rooms failed", error);
+        if (!this.#isClosed) log.warn({ tenantId, error }, "sweeping the logs of rooms failed");
       }
     }
   }
@@ -223,7 +223,7 @@ export class RoomDirectory {
       await this.#unload(tenantId);
       if (isOffered && hasAgents) await this.#offer(tenantId);
     } catch (error) {
-      this.#options.warn(tenantId, "", "unloading rooms failed", error);
+      this.#options.log.warn({ tenantId, error }, "unloading rooms failed");
     }
   }
 

@@ -20,7 +20,7 @@ export interface RoomsModuleOptions {
 }
 
 export function roomsModule(
-  { storage, gate, gateways, config, metrics, unlessFenced, warn, now }: ModuleContext,
+  { storage, gate, gateways, config, metrics, unlessFenced, log, now }: ModuleContext,
   { eventLog, roomBroadcaster, owners, streams, catalogue }: Sessions,
   { members, access }: People,
   { configStore }: Settings,
@@ -38,12 +38,12 @@ export function roomsModule(
     shared,
     hasUser: async (tenantId, userId) =>
       (config.devMode && userId.startsWith(GUEST)) || (await members.read(tenantId, userId)) !== undefined,
-    warn,
+    log,
     now,
   });
   metrics.countRooms = () => rooms.count();
   const store = new AgentStore(storage, gateways.queue("room-agents"));
-  const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, warn, now });
+  const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, log, now });
   const answering = answerJob({
     store,
     turns: agentTurns,

@@ -7,6 +7,7 @@ import { roomNotFound } from "../../../packages/rooms/src/core/room.ts";
 import { RoomError } from "../../../packages/rooms/src/core/room-error.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { DefinitionStore } from "../../../packages/rooms/src/core/storage.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { currentOrigin } from "../../core/request/current-origin.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
@@ -30,7 +31,7 @@ export interface StoredRoomsOptions {
   readonly hidden: ReadonlySet<string>;
   /** Unix milliseconds. */
   readonly now: () => number;
-  readonly warn: (message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Delay before the rooms are read again after a failure, in ms. */
@@ -162,7 +163,7 @@ export class StoredRooms implements DefinitionStore {
     };
     this.#inTurn(read).catch((error: unknown) => {
       if (this.#isClosed) return;
-      this.#options.warn("reading the definitions of rooms failed", error);
+      this.#options.log.warn({ error }, "reading the definitions of rooms failed");
       clearTimeout(this.#retry);
       this.#retry = setTimeout(() => this.#follow(null), RETRY_MS).unref();
     });
@@ -180,7 +181,7 @@ export class StoredRooms implements DefinitionStore {
 
   /** Makes a room of this process match its entry. Other programs can write to the store, so the entry may be invalid. */
   async #apply(id: string, entry: Entry | null): Promise<void> {
-    const { tenantId, rooms, hidden, warn } = this.#options;
+    const { tenantId, rooms, hidden, log } = this.#options;
     if (this.#isClosed || this.#known.get(id)?.revision === entry?.revision) return;
     if (entry === null) {
       this.#known.delete(id);
@@ -189,7 +190,7 @@ export class StoredRooms implements DefinitionStore {
     }
     const violations = isRoomId(id) ? violationsOf(entry.value) : [{ path: "/id", message: "must be the ID of a room" }];
     if (violations.length > 0) {
-      warn("ignored an invalid definition of a room", new Error(`${id}: ${JSON.stringify(violations)}`));
+      log.warn({ roomId: id, violations }, "ignored an invalid definition of a room");
       return;
     }
     const record = entry.value as RoomRecord;

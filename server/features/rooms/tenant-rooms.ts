@@ -2,6 +2,7 @@ import { crc32 } from "node:zlib";
 import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
 import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../packages/rooms/src/core/room.ts";
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
@@ -15,7 +16,7 @@ export interface TenantRoomsOptions extends RoomLogsOptions {
   readonly predefined: RoomsFile;
   /** Whether a user exists in a tenant, and therefore has an inbox. */
   readonly hasUser: (tenantId: string, userId: string) => Promise<boolean>;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Time for which a log without a room is kept, in ms. The room may be missing by mistake, for example in `ROOMS_FILE`. */
@@ -31,19 +32,19 @@ export class TenantRooms {
 
   private constructor(tenantId: string, options: TenantRoomsOptions, logs: RoomLogs) {
     const { store, now } = options;
-    const warn = (message: string, error: unknown) => options.warn(tenantId, "", message, error);
+    const log = options.log.child({ tenantId });
     const predefined = Object.entries(options.predefined).filter(([, { tenants }]) => tenants?.includes(tenantId) ?? true);
     this.tenantId = tenantId;
     this.#options = options;
     this.logs = logs;
-    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, warn });
+    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, log });
     this.rooms = new Rooms({
       storage: this.logs,
       namespace: tenantId,
       definitions: this.stored,
       permits,
       hasUser: (userId) => this.hasUser(userId),
-      onError: (error, where) => warn(`rooms: ${where} failed`, error),
+      onError: (error, where) => log.warn({ where, error }, "room operation failed"),
     });
     for (const [id, room] of predefined) {
       const settings = settingsOf(room);

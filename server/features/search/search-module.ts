@@ -4,12 +4,8 @@ import type { Settings } from "../settings/settings-module.ts";
 import { SearchOperations } from "./search-operations.ts";
 import { SearchService } from "./search-service.ts";
 
-export function searchModule(
-  { storage, gate, config, onFault, warn }: ModuleContext,
-  { uploads }: SessionParts,
-  { configStore }: Settings,
-) {
-  const search = new SearchService({ storage, uploads, store: configStore, gate, embedding: config.embedding, onFault, warn });
+export function searchModule({ storage, gate, config, onFault, log }: ModuleContext, { uploads }: SessionParts, { configStore }: Settings) {
+  const search = new SearchService({ storage, uploads, store: configStore, gate, embedding: config.embedding, onFault, log });
   return {
     operations: { search: new SearchOperations(search, storage) },
     startTenant: (tenantId) => search.resume(tenantId),

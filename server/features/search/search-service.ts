@@ -39,7 +39,7 @@ export class SearchService {
   #isClosed = false;
 
   constructor(options: SearchServiceOptions) {
-    const { storage, gate, embedding, onFault, warn } = options;
+    const { storage, gate, embedding, onFault, log } = options;
     const root = storage.layout.folders;
     this.#options = options;
     this.#queries = new LazyThread<QueryCalls>(new URL("./index/query.worker.ts", import.meta.url), root, onFault);
@@ -48,7 +48,7 @@ export class SearchService {
       thread: new LazyThread<IndexCalls>(new URL("./index/index.worker.ts", import.meta.url), root, onFault),
       sources: new Sources(options),
       model: embedding === null ? null : new EmbeddingModel(embedding),
-      warn,
+      log,
     };
     this.#forget = storage.onEntries((tenantId) => {
       if (gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
@@ -67,11 +67,11 @@ export class SearchService {
 
   /** Continues indexing that a restart or a suspension has interrupted. Logs failures. */
   async resume(tenantId: string): Promise<void> {
-    const { gate, warn } = this.#options;
+    const { gate, log } = this.#options;
     if (this.#isClosed || !gate.isActive(tenantId)) return;
     await this.#indexerOf(tenantId)
       .resume()
-      .catch((error: unknown) => warn(tenantId, "", "reading the state of the search index failed", error));
+      .catch((error: unknown) => log.warn({ tenantId, error }, "reading the state of the search index failed"));
   }
 
   async stop(tenantId: string): Promise<void> {
@@ -109,14 +109,14 @@ export class SearchService {
 
   /** Returns the vector of a query; null if there is no model, or it fails. */
   async #meaningOf({ tenantId, text }: QueryRequest): Promise<FindRequest["meaning"]> {
-    const { model, warn } = this.#indexing;
+    const { model, log } = this.#indexing;
     if (model === null || performance.now() < this.#embedAgainAt) return null;
     try {
       const [vector = []] = await model.embed([text], AbortSignal.timeout(EMBEDDING_MS));
       return { model: model.name, vector };
     } catch (error) {
       this.#embedAgainAt = performance.now() + EMBEDDING_PAUSE_MS;
-      warn(tenantId, "", "embedding a query failed", error);
+      log.warn({ tenantId, error }, "embedding a query failed");
       return null;
     }
   }

@@ -1,6 +1,7 @@
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
@@ -15,7 +16,7 @@ export interface SourcesOptions {
   readonly storage: Pick<Storage, "query">;
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Media types whose content is never a text that people search. */
@@ -56,7 +57,7 @@ export class Sources {
 
   /** Returns the beginning of a file; empty unless it is a text. */
   async #textOf(tenantId: string, file: UploadedFile): Promise<string> {
-    const { uploads, warn } = this.#options;
+    const { uploads, log } = this.#options;
     if (file.size === 0 || NOT_TEXT.test(file.mimeType)) return "";
     const last = Math.min(file.size, LIMITS.searchTextLength * BYTES_PER_UNIT) - 1;
     try {
@@ -64,7 +65,7 @@ export class Sources {
     } catch (error) {
       // An outage is waited for. A single file that cannot be read must not hold up the others.
       await uploads.objects.check();
-      warn(tenantId, "", "reading a file for the search index failed", error);
+      log.warn({ tenantId, error }, "reading a file for the search index failed");
       return "";
     }
   }

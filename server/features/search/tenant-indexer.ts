@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { setReaderPosition } from "../../core/jobs/journal-readers.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { EmbeddingModel } from "./embedding-model.ts";
@@ -16,7 +17,7 @@ export interface TenantIndexerOptions {
   readonly sources: Pick<Sources, "load">;
   /** Null if none is configured. */
   readonly model: EmbeddingModel | null;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Delay between a change and its indexing, in ms. It collects the changes of a busy tenant; a search does not wait for it. */
@@ -87,7 +88,7 @@ export class TenantIndexer {
 
   /** Replaces a damaged index with the next update. */
   discard(error?: unknown): void {
-    this.#options.warn(this.#tenantId, "", "rebuilding the search index", error);
+    this.#options.log.warn({ tenantId: this.#tenantId, error }, "rebuilding the search index");
     this.#isDamaged = true;
     this.#reached = null;
   }
@@ -165,20 +166,20 @@ export class TenantIndexer {
         loaded.push([source, await this.#options.sources.load(this.#tenantId, source)]);
       } catch (error) {
         this.#failed.set(kind, performance.now() + RETRY_MS);
-        this.#options.warn(this.#tenantId, "", "loading resources for the search index failed", error);
+        this.#options.log.warn({ tenantId: this.#tenantId, error }, "loading resources for the search index failed");
       }
     }
     return loaded;
   }
 
   async #apply(sessionIds: readonly string[]): Promise<readonly string[]> {
-    const { storage, warn } = this.#options;
+    const { storage, log } = this.#options;
     for (const sessionId of sessionIds) {
       if (this.#isStopped) break;
       await storage.applyWal({ sessionId }).catch((error: unknown) => {
         // The session is intact, and must not be left out of the index.
         if (error instanceof StorageError && error.failure === "away") throw error;
-        warn(this.#tenantId, sessionId, "applying the write-ahead log failed", error);
+        log.warn({ tenantId: this.#tenantId, sessionId, error }, "applying the write-ahead log failed");
       });
     }
     return sessionIds;
@@ -213,7 +214,7 @@ export class TenantIndexer {
       await work();
     } catch (error) {
       if (this.#isStopped) return;
-      this.#options.warn(this.#tenantId, "", message, error);
+      this.#options.log.warn({ tenantId: this.#tenantId, error }, message);
       this.schedule(RETRY_MS);
     }
   }

@@ -10,6 +10,7 @@ import type {
   ConfigUnsubscribeReceived,
 } from "../../../generated/gateway/method-handlers.ts";
 import type { ConfigPage } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { SessionFinder } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
@@ -27,7 +28,7 @@ export interface ConfigurationServiceOptions {
   readonly store: ConfigStore;
   readonly sessions: SessionFinder<unknown>;
   /** Logs a failure that is not reported to any client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Actor recorded when the gateway removes entries of a deleted resource. */
@@ -132,13 +133,13 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
 
   /** Removes the entries of a deleted session if the store is available. Never rejects. */
   async forgetSession(tenantId: string, sessionId: string): Promise<void> {
-    const { store, warn } = this.#options;
+    const { store, log } = this.#options;
     try {
       if (!(await store.mayHaveEntries())) return;
       const tenant = await store.tenant(tenantId);
       await tenant.clear(sessionNamespace(tenantId, sessionId), GATEWAY_ACTOR);
     } catch (error) {
-      warn(tenantId, sessionId, "failed to remove the configuration of a deleted session", error);
+      log.warn({ tenantId, sessionId, error }, "failed to remove the configuration of a deleted session");
     }
   }
 

@@ -26,7 +26,7 @@ export interface Settings {
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
 export function settingsModule(
-  { storage, config, gateways, log, warn, now }: ModuleContext,
+  { storage, config, gateways, log, now }: ModuleContext,
   { records, catalogue, uploads }: SessionParts,
   recorder: ChangeRecorder,
   clusterStore: (() => Promise<ConnectStore>) | null,
@@ -35,7 +35,7 @@ export function settingsModule(
   uploads.quota.limitOf = fileQuotas(store, config.maxFileQuota);
   return {
     configStore: store,
-    configuration: new ConfigurationService({ store, sessions: records, warn }),
+    configuration: new ConfigurationService({ store, sessions: records, log }),
     defaultsOf: (tenantId, projectId) => projectDefaults(store, tenantId, projectId),
     defaultAgent: async (tenantId, projectId) => (await projectDefaults(store, tenantId, projectId)).agentType,
     hasProject: async (tenantId, projectId) => hasProject(await store.tenant(tenantId), tenantId, projectId),

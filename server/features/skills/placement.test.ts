@@ -1,6 +1,7 @@
 import { chmod, mkdir, readdir, readFile, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -33,7 +34,7 @@ async function prepared() {
     return { ...record, createdAt: "", createdBy: "ada", updatedAt: "" };
   };
   const place = (...skills: SkillRecord[]) =>
-    placeSkills(skills, { layout, tenantId: "acme", sessionId: SESSION, folder: FOLDER, warn: (message) => notes.push(message) });
+    placeSkills(skills, { layout, tenantId: "acme", sessionId: SESSION, folder: FOLDER, log: testLog(({ msg }) => notes.push(msg)) });
   const read = (path: string) => readFile(join(workspace, path), "utf8");
   const list = async (path = "") => (await readdir(join(workspace, path))).toSorted();
   return { layout, workspace, notes, write, skill, place, read, list };

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
 import { removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
@@ -15,7 +16,7 @@ export interface PlacementOptions {
   readonly sessionId: string;
   /** Folder of the workspace in which the agent looks for skills. */
   readonly folder: string;
-  readonly warn: (message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 const EXCLUDE = ".git/info/exclude";
@@ -27,7 +28,7 @@ const EXCLUDE = ".git/info/exclude";
  * A list outside of the workspace says what was placed. It is written before the files, so that a killed gateway leaves none behind.
  */
 export async function placeSkills(skills: readonly SkillRecord[], options: PlacementOptions): Promise<void> {
-  const { layout, sessionId, warn } = options;
+  const { layout, sessionId, log } = options;
   const workspace = layout.workspace(sessionId);
   const earlier = await readPlacedSkills(layout, sessionId);
   if (earlier.length === 0 && skills.length === 0) return;
@@ -45,7 +46,7 @@ export async function placeSkills(skills: readonly SkillRecord[], options: Place
     try {
       added.push(await described(skill, target, layout.skill(options.tenantId, skill.hash)));
     } catch (error) {
-      warn("failed to read a skill", error);
+      log.warn({ error }, "failed to read a skill");
     }
   }
   const placed = [...kept, ...added];
@@ -58,7 +59,7 @@ export async function placeSkills(skills: readonly SkillRecord[], options: Place
   for (const { folder: target, hash } of added) {
     // Somebody may have deleted the skill in the meantime.
     await writeSkill(workspace, target, layout.skill(options.tenantId, hash)).catch((error: unknown) =>
-      warn("failed to place a skill", error),
+      log.warn({ error }, "failed to place a skill"),
     );
   }
 }

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { pack } from "./archive.ts";
@@ -10,7 +11,7 @@ export interface SkillArchivesOptions {
   readonly layout: Layout;
   /** Returns the hashes of all skills of a tenant. */
   readonly usedHashes: (tenantId: string) => Promise<ReadonlySet<string>>;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Extension of a file that marks an archive whose skill is being changed. */
@@ -66,7 +67,7 @@ export class SkillArchives {
   }
 
   async #settle(tenantId: string, hashes: readonly string[]): Promise<void> {
-    const { layout, usedHashes, warn } = this.#options;
+    const { layout, usedHashes, log } = this.#options;
     try {
       const used = await usedHashes(tenantId);
       for (const hash of hashes) {
@@ -75,7 +76,7 @@ export class SkillArchives {
       }
     } catch (error) {
       // The marks stay for the next sweep.
-      warn(tenantId, "", "failed to remove unused archives of skills", error);
+      log.warn({ tenantId, error }, "failed to remove unused archives of skills");
     }
   }
 

@@ -6,12 +6,12 @@ import { skillsProvision } from "./skills-provision.ts";
 import { SkillsService } from "./skills-service.ts";
 
 export function skillsModule(
-  { storage: { layout }, gateways, warn, now }: ModuleContext,
+  { storage: { layout }, gateways, log, now }: ModuleContext,
   { records, catalogue, provisions }: SessionParts,
   { configStore, hasProject }: Settings,
 ) {
-  const skills = new SkillsService({ store: configStore, changes: gateways.queue("skills"), layout, warn, now });
-  provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), warn }));
+  const skills = new SkillsService({ store: configStore, changes: gateways.queue("skills"), layout, log, now });
+  provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), log }));
   return {
     skills,
     operations: { skills: new SkillsOperations({ skills, sessions: records, hasProject }) },

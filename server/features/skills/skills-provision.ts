@@ -1,4 +1,5 @@
 import type { SkillsFolder } from "../../agents/skills-folder.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
 import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
@@ -10,25 +11,25 @@ export interface SkillsProvisionOptions {
   readonly skills: Pick<SkillsService, "enabledIn">;
   readonly layout: Layout;
   readonly folderOf: (agentType: string) => SkillsFolder;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /**
  * Creates the source that places the enabled skills of a session in its workspace, and tells agents about them that do not look for skills.
  * If it fails, the agent starts with the skills that it had before.
  */
-export function skillsProvision({ skills, layout, folderOf, warn }: SkillsProvisionOptions): ProvisionSource {
+export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisionOptions): ProvisionSource {
   return async ({ tenantId, session }) => {
     const { id: sessionId, agentType, projectId } = session;
     const { path, isRead } = folderOf(agentType);
-    const report = (message: string, error: unknown) => warn(tenantId, sessionId, message, error);
+    const sessionLog = log.child({ tenantId, sessionId });
     let known: readonly { name: string; description: string; folder: string }[];
     try {
       const enabled = await skills.enabledIn(tenantId, { sessionId, ...(projectId === null ? {} : { projectId }) });
-      await placeSkills(enabled, { layout, tenantId, sessionId, folder: path, warn: report });
+      await placeSkills(enabled, { layout, tenantId, sessionId, folder: path, log: sessionLog });
       known = enabled.map(({ name, description }) => ({ name, description, folder: `${path}/${name}` }));
     } catch (error) {
-      report("failed to update the skills of a session", error);
+      sessionLog.warn({ error }, "failed to update the skills of a session");
       known = await readPlacedSkills(layout, sessionId);
     }
     return isRead ? {} : { instructions: instructionsFor(known) };

@@ -1,5 +1,6 @@
 import { access } from "node:fs/promises";
 import type { Skill } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
@@ -16,7 +17,7 @@ export interface SkillsServiceOptions {
   /** Runs changes of a tenant one after the other: an archive must not be removed while another skill with the same files is added. */
   readonly changes: Queue;
   readonly layout: Layout;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
   /** Unix milliseconds. */
   readonly now: () => number;
 }
@@ -41,7 +42,7 @@ export class SkillsService {
     this.#options = options;
     this.#changes = options.changes;
     const usedHashes = async (tenantId: string) => new Set((await (await this.#skills(tenantId)).all()).map(({ hash }) => hash));
-    this.#archives = new SkillArchives({ layout: options.layout, usedHashes, warn: options.warn });
+    this.#archives = new SkillArchives({ layout: options.layout, usedHashes, log: options.log });
   }
 
   /** Returns a page of skills as a scope sees them. @throws GatewayError INVALID_MESSAGE for an invalid cursor */
@@ -150,11 +151,11 @@ export class SkillsService {
 
   /** Removes files of skills that killed gateways have left. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { warn } = this.#options;
+    const { log } = this.#options;
     for (const tenantId of tenantIds) {
       await this.#changes
         .run(tenantId, () => this.#archives.sweep(tenantId))
-        .catch((error: unknown) => warn(tenantId, "", "failed to remove unused archives of skills", error));
+        .catch((error: unknown) => log.warn({ tenantId, error }, "failed to remove unused archives of skills"));
     }
   }
 

@@ -2,6 +2,7 @@ import type { PurgeProgress } from "../../../generated/gateway/types.ts";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { PurgeStep } from "../../core/modules/module.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
@@ -23,7 +24,7 @@ export interface PurgesOptions {
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Name of the step that precedes the stored ones. */
@@ -97,7 +98,7 @@ export class Purges {
     } catch (error) {
       if (error instanceof OwnedElsewhereError || this.#isClosing) return void this.#begun.delete(tenantId);
       const { step } = this.progressOf(tenantId);
-      this.#options.warn(tenantId, "", `the step ${step} of a purge failed`, error);
+      this.#options.log.warn({ tenantId, step, error }, "step of a purge failed");
       this.#report(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });
       const again = () => {
         if (!this.#isClosing) void this.#attempt(tenantId, backoff, isStopped);

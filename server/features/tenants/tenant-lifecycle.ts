@@ -1,4 +1,5 @@
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
@@ -29,7 +30,7 @@ export interface TenantLifecycleOptions {
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Type of the entry in the operators' journal for each state that an operator can request. */
@@ -96,7 +97,7 @@ export class TenantLifecycle {
   async totalsOf({ id, state, totals }: StoredTenant): Promise<TenantTotals | null> {
     if (state !== "active" && state !== "suspended") return totals;
     return this.#options.store.totals(id).catch((error: unknown) => {
-      this.#options.warn(id, "", "counting the data of a tenant failed", error);
+      this.#options.log.warn({ tenantId: id, error }, "counting the data of a tenant failed");
       return null;
     });
   }
@@ -120,14 +121,14 @@ export class TenantLifecycle {
 
   /** Calls all parts, also after one of them has failed. */
   async #tellOwnParts({ tenantId, action }: PartsOrder): Promise<void> {
-    const { parts, warn } = this.#options;
+    const { parts, log } = this.#options;
     const failed: string[] = [];
     for (const part of action === "stop" ? parts() : parts().toReversed()) {
       try {
         await part[action]?.(tenantId);
       } catch (error) {
         failed.push(part.name);
-        warn(tenantId, "", `failed to ${action} the ${part.name} of a tenant`, error);
+        log.warn({ tenantId, action, part: part.name, error }, "starting or stopping a part of a tenant failed");
       }
     }
     if (failed.length === 0) return;

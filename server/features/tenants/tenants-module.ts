@@ -45,7 +45,7 @@ export function tenantsModule(
   { runner, journalReaders }: Jobs,
   options: TenantsModuleOptions,
 ) {
-  const { storage, platform, gate, gateways, config, warn, now } = context;
+  const { storage, platform, gate, gateways, config, log, now } = context;
   const { directory, broadcaster } = sessions;
   const { operators, invitations, members, memberships: index } = people;
   const store = new TenantStore({ platform, storage, withRegistry: () => directory.storedTenants() });
@@ -60,10 +60,10 @@ export function tenantsModule(
     people,
     data: new TenantData({ storage, platform, index, isMember }),
   };
-  const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => tenantParts(parts), now, warn });
+  const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => tenantParts(parts), now, log });
   const lastSteps: PurgeStep[] = [];
   const steps = purgeSteps(parts, lastSteps);
-  const purges = new Purges({ platform, gateways, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, warn });
+  const purges = new Purges({ platform, gateways, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, log });
   const flags = new FlagStore(platform);
   const hasAccounts = config.builtinIdentity !== null;
   return {

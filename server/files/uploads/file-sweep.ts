@@ -14,7 +14,7 @@ const UNUSED = "used_at IS NULL";
 /** Number of files that one transaction changes. */
 const BATCH = 500;
 
-export interface FileSweepOptions extends Pick<UploadsOptions, "warn" | "now"> {
+export interface FileSweepOptions extends Pick<UploadsOptions, "log" | "now"> {
   readonly storage: Storage;
   readonly uploads: Uploads;
   readonly resumable: ResumableUploads;
@@ -34,10 +34,10 @@ export class FileSweep {
 
   /** Sweeps tenants one after the other. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { warn } = this.#options;
+    const { log } = this.#options;
     for (const tenantId of tenantIds) {
       await this.sweep(tenantId).catch((error: unknown) => {
-        if (!this.#closed.signal.aborted) warn(tenantId, "", "removing deleted files failed", error);
+        if (!this.#closed.signal.aborted) log.warn({ tenantId, error }, "removing deleted files failed");
       });
     }
   }

@@ -8,6 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
 import { type BucketConfig, readObjects } from "../../core/config/objects.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -129,7 +130,7 @@ test("a reader may pause for longer than the store may", async () => {
   const path = join(await temporaryFolder(), "content");
   const content = randomBytes(8 * 1024 * 1024);
   await writeFile(path, content);
-  const [patient, impatient] = [20_000, 1500].map((patienceMs) => new S3Store({ bucket, warn: () => undefined, patienceMs })) as [
+  const [patient, impatient] = [20_000, 1500].map((patienceMs) => new S3Store({ bucket, log: testLog(), patienceMs })) as [
     S3Store,
     S3Store,
   ];

@@ -4,6 +4,7 @@ import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
 import type { BucketConfig } from "../../core/config/objects.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { S3Store } from "./objects/s3-store.ts";
 import { ADA, hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 
@@ -40,7 +41,7 @@ test.each([
   ["stops in the middle of an object", "HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\nhalf"],
 ])("a store that %s counts as unavailable", async (_, answer) => {
   const bucket = await bucketAt((socket) => socket.once("data", () => socket.write(answer)));
-  const store = new S3Store({ bucket, warn: () => undefined, patienceMs: 50 });
+  const store = new S3Store({ bucket, log: testLog(), patienceMs: 50 });
   onTestFinished(() => store.close());
   const read = async () => text((await store.open("acme", hashOf("a"))) as AsyncIterable<Uint8Array>);
   await expect(read()).rejects.toMatchObject({ code: "OBJECTS_UNAVAILABLE" });

@@ -10,13 +10,13 @@ import { UploadsOperations } from "./uploads-operations.ts";
 
 /** @param permissionsOf returns the current permissions of the member or API key that has signed a link */
 export function uploadsModule(
-  { storage, config, gate, gateways, encryptionKeys, warn, now }: ModuleContext,
+  { storage, config, gate, gateways, encryptionKeys, log, now }: ModuleContext,
   uploads: Uploads,
   permissionsOf: (signer: Signer) => Promise<readonly Permission[]>,
 ) {
   const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, permissionsOf });
   const resumable = new ResumableUploads(storage, uploads, now, gateways);
-  const sweep = new FileSweep({ storage, uploads, resumable, gate, warn, now });
+  const sweep = new FileSweep({ storage, uploads, resumable, gate, log, now });
   return {
     operations: { files: new FilesOperations(uploads, fileLinks), fileLinks, uploads: new UploadsOperations(resumable) },
     auditNames: [{ prefix: "files/", table: "files", id: "id", name: "name" }],

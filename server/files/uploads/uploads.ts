@@ -3,6 +3,7 @@ import { open, rm } from "node:fs/promises";
 import type { FileUsage, UploadedFile } from "../../../generated/gateway/types.ts";
 import { isConditionFailure, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { BucketConfig } from "../../core/config/objects.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";
@@ -14,7 +15,7 @@ import { cleanFileName } from "./file-name.ts";
 import { type FileReader, PRIVACY, type Privacy } from "./file-privacy.ts";
 import * as rows from "./file-rows.ts";
 import type { ByteRange } from "./objects/object-store.ts";
-import { Objects, type ObjectsOptions } from "./objects/objects.ts";
+import { Objects } from "./objects/objects.ts";
 import { Quota } from "./quota.ts";
 
 /** Properties of a new file that do not follow from its content. Times are Unix milliseconds. */
@@ -48,7 +49,7 @@ export interface UploadsOptions {
   bucket?: BucketConfig | null;
   gate?: TenantGate;
   gateways?: Gateways;
-  warn: ObjectsOptions["warn"];
+  log: Logger;
   /** Unix milliseconds. */
   now: () => number;
 }
@@ -63,12 +64,12 @@ export class Uploads {
   readonly #storage: Storage;
   readonly #now: () => number;
 
-  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, warn, now }: UploadsOptions) {
+  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, log, now }: UploadsOptions) {
     this.#storage = storage;
     this.#now = now;
     this.quota = new Quota(storage, now);
     const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
-    this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, warn });
+    this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, log });
   }
 
   /**

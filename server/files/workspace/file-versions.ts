@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileChanged, FileRestored, FilesSkipped } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { EarlierState, fileSystemTime } from "./earlier-state.ts";
@@ -187,7 +188,7 @@ export class FileVersions {
     targets: readonly RestoreTarget[],
     options: RestoreOptions,
     commit: (changes: RestoredFile[], left: string[]) => Promise<void>,
-    warn: (message: string, error: unknown) => void,
+    log: Logger,
   ): Promise<void> {
     return this.#serialize(async () => {
       const known = await this.#knownFiles();
@@ -213,7 +214,7 @@ export class FileVersions {
       for (const { path, iteration, size, hash, change } of restored) {
         known.set(path, { iteration, size, hash, deleted: change === "deleted", stamp: null });
       }
-      await staged.apply(warn);
+      await staged.apply(log);
       // Without a listing, the next turn only records less about the files that it creates.
       this.#listing = await this.#list().catch(() => undefined);
     });

@@ -2,6 +2,7 @@ import { constants, createWriteStream } from "node:fs";
 import { copyFile, link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
@@ -33,9 +34,6 @@ interface Plan extends RestoreOptions {
   /** The files in the folder are named by the index of their target. */
   readonly targets: readonly RestoreTarget[];
 }
-
-/** Reports a file that could not be restored. */
-type Warn = (message: string, error: unknown) => void;
 
 const PLAN = "plan.json";
 
@@ -83,18 +81,18 @@ export class StagedRestore {
    *
    * @param isCommitted whether the log has an event of a restore after the given one
    */
-  static async finish(layout: Layout, sessionId: string, isCommitted: (afterSeq: number) => Promise<boolean>, warn: Warn): Promise<void> {
+  static async finish(layout: Layout, sessionId: string, isCommitted: (afterSeq: number) => Promise<boolean>, log: Logger): Promise<void> {
     const text = await readFile(join(layout.restoring(sessionId), PLAN), "utf8").catch(nullIfMissing);
     if (text === null) return;
     const staged = new StagedRestore(layout, sessionId, JSON.parse(text) as Plan);
-    if (await isCommitted(staged.#plan.afterSeq)) await staged.apply(warn);
+    if (await isCommitted(staged.#plan.afterSeq)) await staged.apply(log);
     else await staged.discard();
   }
 
   /** Changes the workspace. Call it when the events are committed. Can be repeated. */
-  async apply(warn: Warn): Promise<void> {
+  async apply(log: Logger): Promise<void> {
     const workspace = this.#layout.workspace(this.#sessionId);
-    const attempt = (change: Promise<void>) => change.catch((error: unknown) => warn("restoring a file failed", error));
+    const attempt = (change: Promise<void>) => change.catch((error: unknown) => log.warn({ error }, "restoring a file failed"));
     await whenNotHeld();
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
     // A deleted file may be in the place of a folder that is needed.

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { GatewayDatabase } from "../../core/platform/gateway-database.ts";
 import { OperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
@@ -23,7 +24,7 @@ test("an invitation makes somebody owner once, also if they repeat the request o
     changes: new SerialQueue(),
     onOwner: async () => undefined,
     now: Date.now,
-    warn: (_tenantId, _sessionId, _message, error) => expect.fail(String(error)),
+    log: testLog((line) => expect.fail(JSON.stringify(line))),
   });
   const { token } = await invitations.create("main", BY_GATEWAY);
   const accept = (userId: string) => operators.accept(token, { userId, email: `${userId}@example.com` });

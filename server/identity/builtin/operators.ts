@@ -1,3 +1,4 @@
+import type { Logger } from "../../core/observability/logger.ts";
 import { joinLink } from "../../core/platform/join-link.ts";
 import type { MembershipIndex } from "../../core/platform/membership-index.ts";
 import type { NewOperator, OperatorInvitations, Person } from "../../core/platform/operator-invitations.ts";
@@ -19,7 +20,7 @@ export interface OperatorsOptions {
   /** Called after somebody has become owner. */
   readonly onOwner: (tenantId: string, userId: string) => Promise<void>;
   readonly now: () => number;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Tenant of a new gateway. */
@@ -65,10 +66,10 @@ export class Operators {
 
   /** Completes what a crash has interrupted. Logs failures. */
   async complete(): Promise<void> {
-    const { invitations, warn } = this.#options;
+    const { invitations, log } = this.#options;
     for (const accepted of await invitations.accepted()) {
       await this.#makeOwner(accepted).catch((error: unknown) => {
-        warn(accepted.tenantId, "", "making an operator owner of a tenant failed", error);
+        log.warn({ tenantId: accepted.tenantId, error }, "making an operator owner of a tenant failed");
       });
     }
   }

@@ -12,7 +12,7 @@ import { startIdentity } from "./start-identity.ts";
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
   identity: BuiltinIdentity,
-  { config, storage, platform, gate, gateways, now, warn }: ModuleContext,
+  { config, storage, platform, gate, gateways, now, log }: ModuleContext,
   people: People,
   { directory: sessions }: SessionParts,
 ): Promise<string | null> {
@@ -26,7 +26,7 @@ export async function startAccounts(
     changes,
     onOwner: async (tenantId, userId) => roleChanges.apply(tenantId, userId, predefinedGrant("owner")),
     now,
-    warn,
+    log,
   });
   const onEnded = (sessionId: string) => access.endSession(sessionId);
   const { builtinIdentity, autoJoinRole: role } = config;
@@ -37,7 +37,7 @@ export async function startAccounts(
   };
   const storeAddress = async (tenantId: string, { userId, email }: SignedInPerson) => {
     if (!(await members.storeEmail(tenantId, userId, email))) return;
-    await storeOperatorEmail(platform, userId, email).catch((error: unknown) => warn("", "", "storing an operator's email failed", error));
+    await storeOperatorEmail(platform, userId, email).catch((error: unknown) => log.warn({ error }, "storing an operator's email failed"));
   };
   startIdentity({ identity, invitations, operators, members, companies, index, sessions, storage, admit, storeAddress, onEnded });
   try {
@@ -45,7 +45,7 @@ export async function startAccounts(
     return await noticeOf(operators, identity.publicUrl, gateways.isCluster);
   } catch (error) {
     // Members can sign in all the same.
-    warn("", "", "reading the operators failed", error);
+    log.warn({ error }, "reading the operators failed");
     return null;
   }
 }

@@ -60,15 +60,15 @@ export const PROVIDER_SECRETS: EncryptedColumn = {
 
 /** @param identity the built-in identity provider; null if people sign in elsewhere */
 export function peopleModule(
-  { storage, platform, gate, gateways, config, secrets, modules, warn, now }: ModuleContext,
+  { storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext,
   { directory: sessions, broadcaster }: SessionParts,
   verifier: TokenVerifier,
   identity: { companiesChanged(): void } | null,
 ) {
   const hasAccounts = config.builtinIdentity !== null;
   const access = new OpenAccess(now, gate);
-  const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), warn });
-  const members = new MemberDirectory({ storage, sessions, index, autoJoinRole: config.autoJoinRole, hasAccounts, warn, now });
+  const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), log });
+  const members = new MemberDirectory({ storage, sessions, index, autoJoinRole: config.autoJoinRole, hasAccounts, log, now });
   const operators = new OperatorAuthority({
     platform,
     userIds: config.operators ?? (config.devMode ? [DEVELOPER.userId] : []),
@@ -76,10 +76,10 @@ export function peopleModule(
     isRemoved: async (tenantId, userId) =>
       (await sessions.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 1,
     now,
-    warn,
+    log,
   });
   const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
-  const apiKeys = new ApiKeyDirectory({ ...keys, members, sessions, gateways, now, warn });
+  const apiKeys = new ApiKeyDirectory({ ...keys, members, sessions, gateways, now, log });
   const roles = new RoleStore(storage);
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
@@ -87,7 +87,7 @@ export function peopleModule(
   const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, changes, onJoined, now });
   const invitations = new Invitations({ storage, sessions, roles, index, changes, now, onJoined });
   const providers = { store: new ProviderStore(storage, secrets), domains: new EmailDomains(platform, now) };
-  const companies = new SsoProviders({ ...providers, sessions, autoJoin, warn });
+  const companies = new SsoProviders({ ...providers, sessions, autoJoin, log });
   const onProviders = (tenantId: string) => {
     companies.changed(tenantId);
     identity?.companiesChanged();

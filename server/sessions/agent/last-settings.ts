@@ -1,5 +1,6 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { AgentSettings } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 
 /** Type of an event that reports settings. */
 export type SettingsEventType = "settings.updated" | "commands.updated";
@@ -14,13 +15,13 @@ export class LastSettings {
   #current: AgentSettings = NONE;
   readonly #unknown: Set<SettingsEventType>;
   readonly #read: ReadLastEvent | undefined;
-  readonly #warn: (message: string, error: unknown) => void;
+  readonly #logger: Logger;
   #reading: Promise<void> | undefined;
 
   /** @param read undefined for a new session */
-  constructor(read: ReadLastEvent | undefined, warn: (message: string, error: unknown) => void) {
+  constructor(read: ReadLastEvent | undefined, logger: Logger) {
     this.#read = read;
-    this.#warn = warn;
+    this.#logger = logger;
     this.#unknown = new Set(read === undefined ? [] : ["settings.updated", "commands.updated"]);
   }
 
@@ -35,7 +36,7 @@ export class LastSettings {
   load(): Promise<void> {
     if (this.#unknown.size === 0) return Promise.resolve();
     this.#reading ??= this.#load()
-      .catch((error: unknown) => this.#warn("reading the last settings of an agent failed", error))
+      .catch((error: unknown) => this.#logger.warn({ error }, "reading the last settings of an agent failed"))
       .finally(() => {
         this.#reading = undefined;
       });

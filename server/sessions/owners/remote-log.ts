@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { LogSubscriber } from "../../../packages/event-log/log-broadcaster.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { BackgroundSessions } from "./background-sessions.ts";
 import type { SessionKey } from "./owner-calls.ts";
@@ -12,7 +13,7 @@ export interface RemoteLogOptions {
   readonly sessions: Pick<BackgroundSessions, "awaitEvents">;
   readonly events: EventSource;
   /** Logs a failure after which the log is read again. */
-  readonly warn: (error: unknown) => void;
+  readonly logger: Logger;
 }
 
 /** Time for which events gather between two reads, in ms. */
@@ -53,7 +54,7 @@ export class RemoteLog {
       } catch (error) {
         if (signal.aborted) return;
         if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") return subscriber.leave(this.id);
-        this.#options.warn(error);
+        this.#options.logger.warn({ error }, "reading the log of a session failed");
         pauseMs = RETRY_MS;
       }
       // An abort ends the delay and the loop.

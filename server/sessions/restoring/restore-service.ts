@@ -1,6 +1,7 @@
 import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SessionRewound } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -16,7 +17,7 @@ import { countUnversionedChanges, startOfTurn, type TurnStart, wasLastTurnInterr
 export interface RestoreServiceOptions {
   storage: Storage;
   files: FilesService;
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  logger: Logger;
 }
 
 /** Restores earlier versions of files, and rewinds turns. */
@@ -60,7 +61,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
             session.log.keepAnswer(keep(turnId));
             await onRecorded();
           },
-          this.#warnOf(call),
+          this.#loggerOf(call),
         );
       }),
     );
@@ -97,7 +98,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
             session.log.keepAnswer(keep(newest));
             await onRecorded();
           },
-          this.#warnOf(call),
+          this.#loggerOf(call),
         );
       }),
     );
@@ -114,8 +115,8 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
     return { query, start };
   }
 
-  #warnOf({ session, membership }: SessionCall): (message: string, error: unknown) => void {
-    return (message, error) => this.#options.warn(membership.tenantId, session.record.id, message, error);
+  #loggerOf({ session, membership }: SessionCall): Logger {
+    return this.#options.logger.child({ tenantId: membership.tenantId, sessionId: session.record.id });
   }
 }
 

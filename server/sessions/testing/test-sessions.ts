@@ -2,6 +2,7 @@ import { onTestFinished } from "vitest";
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import type { TurnCredits } from "../../billing/turn-charges.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { openTestStorage, storedEvents, type TestStorage } from "../../core/storage/testing/test-storage.ts";
 import { Uploads } from "../../files/uploads/uploads.ts";
@@ -32,7 +33,7 @@ export interface TestSessions extends TestStorage {
 export async function openTestSessions(): Promise<TestSessions> {
   const stored = await openTestStorage();
   const agents = new ScriptedAgents();
-  const uploads = new Uploads({ storage: stored.storage, warn: () => undefined, now: Date.now });
+  const uploads = new Uploads({ storage: stored.storage, log: testLog(), now: Date.now });
   const provisions = new Provisions();
   const directory = new SessionDirectory({
     gate: new TenantGate(),
@@ -49,7 +50,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     onTurn: () => () => undefined,
     onActivity: () => undefined,
     onQueued: () => undefined,
-    warn: () => undefined,
+    logger: testLog(),
   });
   const session = await directory.create("acme", {
     agentType: "scripted",

@@ -2,6 +2,7 @@ import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { type EventSource, planReplay, Replay, type ReplayPlan } from "../../../packages/event-log/replay.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { LogRange } from "../../sessions/history/history.ts";
@@ -29,7 +30,7 @@ export interface AcpSessionOptions {
   readonly events: EventSource;
   readonly history: HistoryService;
   /** Logs an error that is not reported to the client. */
-  readonly warn: (message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Parameters for opening a session. */
@@ -75,14 +76,14 @@ export class AcpSession implements Subscriber {
   #awaited: { seq: number; resolve: () => void }[] = [];
 
   constructor(options: AcpSessionOptions) {
-    const { session, client, member, history, warn } = options;
+    const { session, client, member, history, log } = options;
     this.session = session;
     this.#options = options;
     this.prompts = new Prompts({
       session,
       member,
       history,
-      warn,
+      log,
       host: clientHost(client, session.record.id, () => this.cwd),
       onOwnTurn: (turnId) => this.#subscription?.updates.ownTurn(turnId),
       reached: (seq) => this.#reached(seq),
@@ -182,13 +183,13 @@ export class AcpSession implements Subscriber {
   }
 
   #createRequests(updates: SessionUpdates): ForwardedRequests {
-    const { session, client, member, warn } = this.#options;
+    const { session, client, member, log } = this.#options;
     return new ForwardedRequests({
       session,
       client,
       member,
       permissionRequest: (request) => permissionRequest(request, updates.toolCall(request.turnId, request.toolCallId), this.cwd),
-      warn,
+      log,
       isUnanswerable: (request) => this.#isUnanswerable(request),
     });
   }

@@ -2,6 +2,7 @@ import type { CreateElicitationResponse, RequestPermissionRequest, RequestPermis
 import type { ClientMethod } from "../../../generated/acp/methods.ts";
 import type { PermissionRequested, QuestionRequested } from "../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
@@ -20,7 +21,7 @@ export interface ForwardedRequestsOptions {
   readonly member: Membership;
   /** Creates the ACP request for a permission. */
   readonly permissionRequest: (request: PermissionRequested) => RequestPermissionRequest;
-  readonly warn: (message: string, error: unknown) => void;
+  readonly log: Logger;
   /** Whether no client can answer a request, so that it has to be dismissed. */
   readonly isUnanswerable: (request: UserRequest) => boolean;
 }
@@ -78,7 +79,7 @@ export class ForwardedRequests {
   }
 
   async #forward(request: UserRequest, withdrawn: AbortSignal): Promise<void> {
-    const { client, warn, isUnanswerable } = this.#options;
+    const { client, log, isUnanswerable } = this.#options;
     try {
       const question = this.#mayAnswer ? this.#questionFor(request) : null;
       const answer = question === null ? null : await question(withdrawn);
@@ -88,7 +89,7 @@ export class ForwardedRequests {
       this.#refused.add(request.requestId);
       if (isUnanswerable(request)) await this.#answer(request, DISMISSED);
     } catch (error) {
-      warn("failed to answer a request of an agent", error);
+      log.warn({ error }, "failed to answer a request of an agent");
     }
   }
 

@@ -1,4 +1,5 @@
 import type { AcpPromptMeta, Attachment } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
@@ -17,7 +18,7 @@ export interface PromptsOptions {
   /** The member that the client belongs to. */
   readonly member: Membership;
   readonly history: HistoryService;
-  readonly warn: (message: string, error: unknown) => void;
+  readonly log: Logger;
   /** File and terminal access provided by the client; null if it provides none. */
   readonly host: ClientHost | null;
   /** Called with the ID of each turn that the client starts. */
@@ -162,12 +163,12 @@ export class Prompts {
   }
 
   async #stop(): Promise<void> {
-    const { session, member, warn } = this.#options;
+    const { session, member, log } = this.#options;
     try {
       await session.turn.stop(member.userId);
     } catch (error) {
       // The turn has ended by itself, or is already being stopped.
-      if (!(error instanceof GatewayError && error.code === "NO_ACTIVE_TURN")) warn("failed to stop a turn", error);
+      if (!(error instanceof GatewayError && error.code === "NO_ACTIVE_TURN")) log.warn({ error }, "failed to stop a turn");
     }
   }
 

@@ -195,7 +195,7 @@ export class SessionMethods {
       if (isDown(session)) caller.client.countSessionCall();
       await session.agent.activate();
     } catch (error) {
-      this.#warn(caller, session)("failed to start the agent of an opened session", error);
+      this.#logOf(caller, session).warn({ error }, "failed to start the agent of an opened session");
     }
   }
 
@@ -206,8 +206,8 @@ export class SessionMethods {
     return client.exclusively(id, async () => {
       const present = client.sessions.get(id);
       client.checkSessionLimit(id);
-      const warn = this.#warn({ client, member }, session);
-      const view = present ?? new AcpSession({ session, client, member, broadcaster, events, history, warn });
+      const log = this.#logOf({ client, member }, session);
+      const view = present ?? new AcpSession({ session, client, member, broadcaster, events, history, log });
       client.sessions.set(id, view);
       try {
         return await view.open(opening);
@@ -231,8 +231,8 @@ export class SessionMethods {
     });
   }
 
-  #warn({ client: { clientId } }: AcpCaller, session: SessionRuntime): (message: string, error: unknown) => void {
-    return (message, error) => this.#options.log.warn({ clientId, sessionId: session.record.id, error }, message);
+  #logOf({ client: { clientId } }: AcpCaller, session: SessionRuntime): Logger {
+    return this.#options.log.child({ clientId, sessionId: session.record.id });
   }
 }
 

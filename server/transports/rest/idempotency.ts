@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
 import { type Membership, OperatorAccess } from "../../core/request/membership.ts";
 import type { DatabaseName } from "../../core/storage/database-pool.ts";
@@ -32,9 +33,6 @@ export interface IdempotentRequest {
   kept: Answer | undefined;
 }
 
-/** Logs a failure that is not reported to the client. */
-type Warn = (tenantId: string, sessionId: string, message: string, error: unknown) => void;
-
 interface StoredRow {
   fingerprint: string;
   status: number | null;
@@ -49,17 +47,17 @@ export class Idempotency {
   readonly #storage: Storage;
   readonly #gateways: Pick<Gateways, "id" | "isGone">;
   readonly #now: () => number;
-  readonly #warn: Warn;
+  readonly #log: Logger;
   /** Keys of the requests that are being handled here. Other unfinished ones are being handled by another gateway, or were interrupted by a kill. */
   readonly #running = new Set<string>();
   readonly #claims = new SerialQueue();
 
-  /** @param warn logs keys that could not be stored or released */
-  constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, warn: Warn) {
+  /** @param log for keys that could not be stored or released */
+  constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, log: Logger) {
     this.#storage = storage;
     this.#gateways = gateways;
     this.#now = now;
-    this.#warn = warn;
+    this.#log = log;
   }
 
   /** Returns the request of a user with a key. */
@@ -130,7 +128,7 @@ export class Idempotency {
   }
 
   #failed({ tenantId }: Membership, error: unknown): void {
-    this.#warn(tenantId, "", "failed to store or release an Idempotency-Key", error);
+    this.#log.warn({ tenantId, error }, "failed to store or release an Idempotency-Key");
   }
 
   /** Claims a key, or returns its stored response. @param isRunning whether a request with this key is being handled */

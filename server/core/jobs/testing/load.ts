@@ -1,5 +1,6 @@
 import { inspect } from "node:util";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
+import { testLog } from "../../observability/testing/test-log.ts";
 import { BY_GATEWAY, journalEntry } from "../../storage/journal-entry.ts";
 import { Storage } from "../../storage/storage.ts";
 import { addJob } from "../add-job.ts";
@@ -28,8 +29,8 @@ await storage.transact(registry, [
   { sql: "CREATE TABLE IF NOT EXISTS changes (number INTEGER PRIMARY KEY, name TEXT, lane TEXT)", params: [] },
   { sql: "CREATE TABLE IF NOT EXISTS effects (number INTEGER PRIMARY KEY, name TEXT, lane TEXT)", params: [] },
 ]);
-const warn = (_tenantId: string, _sessionId: string, message: string, error: unknown) => fail([message, error]);
-const jobs = new JobRunner({ storage, warn, now: Date.now, delayAfter: () => 5 });
+const log = testLog(fail);
+const jobs = new JobRunner({ storage, log, now: Date.now, delayAfter: () => 5 });
 jobs.defineJob({
   type: "test.effect",
   timeLimit: 60_000,
@@ -41,7 +42,7 @@ jobs.defineJob({
     return [{ sql: "INSERT INTO effects (name, lane) VALUES (?, ?)", params: [name, lane] }];
   },
 });
-const readers = new JournalReaders({ storage, warn });
+const readers = new JournalReaders({ storage, log });
 readers.defineReader({
   name: "test",
   read: (_tenantId, entries) =>

@@ -1,4 +1,5 @@
 import { onTestFinished } from "vitest";
+import { testLog } from "../../observability/testing/test-log.ts";
 import type { Statement } from "../../storage/requests.ts";
 import { openTestStorage } from "../../storage/testing/test-storage.ts";
 import type { JobDefinition } from "../job.ts";
@@ -27,7 +28,7 @@ export async function openTestJobs(definitions: readonly JobDefinition<never>[],
   const clock = { ahead: 0 };
   const runner = new JobRunner({
     storage,
-    warn: (...warning) => void warnings.push(warning),
+    log: testLog((line) => warnings.push(line)),
     now: () => Date.now() + clock.ahead,
   });
   for (const definition of definitions) runner.defineJob(definition);

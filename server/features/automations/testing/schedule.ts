@@ -1,5 +1,6 @@
 import { inspect } from "node:util";
 import { JobRunner } from "../../../core/jobs/job-runner.ts";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { Storage } from "../../../core/storage/storage.ts";
 import type { StoredAutomation } from "../automation.ts";
@@ -24,7 +25,7 @@ const fail = (fault: unknown) => {
 const { storage } = await Storage.open({ root, openDatabases: 10, onFault: fail });
 await storage.transact(registry, [{ sql: "CREATE TABLE IF NOT EXISTS effects (run_id TEXT)", params: [] }]);
 const automations = new AutomationStore(storage);
-const jobs = new JobRunner({ storage, now: Date.now, warn: (_tenantId, _sessionId, message, error) => fail([message, error]) });
+const jobs = new JobRunner({ storage, now: Date.now, log: testLog(fail) });
 jobs.defineJob(fireJob(automations, Date.now));
 jobs.defineJob({
   type: RUN_JOB,

@@ -55,7 +55,7 @@ export function openConversations(
     publicUrl,
     isFromThread: (clientTurnId) => Conversations.isFromThread(name, clientTurnId),
     onCall: (error) => reportCall(parts, tenantId, name, error),
-    warn: (sessionId, message, error) => log.warn({ sessionId, error }, message),
+    logger: log,
   });
   const { agentType, projectId } = settings;
   const agentOf = async () => {

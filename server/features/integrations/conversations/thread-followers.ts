@@ -1,4 +1,5 @@
 import type { EventSource, ReplayedLog } from "../../../../packages/event-log/replay.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
@@ -26,7 +27,7 @@ export interface ThreadFollowersOptions {
   /** See `ThreadPosts`. */
   readonly isFromThread: (clientTurnId: string | undefined) => boolean;
   readonly onCall: (error: unknown) => void;
-  readonly warn: (sessionId: string, message: string, error: unknown) => void;
+  readonly logger: Logger;
 }
 
 /** The log of a session, and the source of its new events. */
@@ -84,7 +85,7 @@ export class ThreadFollowers {
     this.#followed.set(sessionId, false);
     const running = this.#follow(thread)
       .catch((error: unknown) => {
-        if (!this.#closing.signal.aborted) this.#options.warn(sessionId, "showing a session in a thread failed", error);
+        if (!this.#closing.signal.aborted) this.#options.logger.warn({ sessionId, error }, "showing a session in a thread failed");
       })
       .finally(() => {
         this.#running.delete(running);
@@ -120,14 +121,14 @@ export class ThreadFollowers {
     const { tenantId, owners, background: sessions, broadcaster, events } = this.#options;
     const { signal } = this.#closing;
     const key = { tenantId, sessionId };
-    const warn = (error: unknown) => this.#options.warn(sessionId, "reading the log of a session failed", error);
+    const logger = this.#options.logger.child({ sessionId });
     return owners.reach<FollowedLog>(
       key,
       signal,
       async ({ log }) => ({ log, broadcaster }),
       async () => {
         const { committedSeq } = await sessions.summary(key, signal);
-        const log = new RemoteLog({ key, committedSeq, sessions, events, warn });
+        const log = new RemoteLog({ key, committedSeq, sessions, events, logger });
         return { log, broadcaster: log };
       },
     );

@@ -78,17 +78,20 @@ export class GithubRepositories implements SessionRepositories {
 
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
   async resume(tenantId: string): Promise<void> {
-    const { proxy, storage, continueOnOwner, warn } = this.#options;
+    const { proxy, storage, continueOnOwner, log } = this.#options;
     try {
       for (const { id, repository } of await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS)) {
         const { state, ...name } = repository;
         if (state !== "cloning") {
           if (proxy.serves(tenantId, id)) await proxy.open(tenantId, id, name);
         } else if (continueOnOwner === undefined) this.begin(tenantId, id);
-        else continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) => warn(tenantId, id, "continuing a clone failed", error));
+        else
+          continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) =>
+            log.warn({ tenantId, sessionId: id, error }, "continuing a clone failed"),
+          );
       }
     } catch (error) {
-      warn(tenantId, "", "continuing with repositories failed", error);
+      log.warn({ tenantId, error }, "continuing with repositories failed");
     }
   }
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type BulkheadPolicy, bulkhead } from "cockatiel";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { SessionRepository } from "../../../../generated/gateway/types.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
@@ -25,7 +26,7 @@ export interface RepositoryClonesOptions {
   readonly recordOf: (tenantId: string, sessionId: string) => Promise<SessionRecord>;
   /** Stores the state of a session's repository, and notifies the tenant. */
   readonly changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 interface RunningClone {
@@ -95,7 +96,7 @@ export class RepositoryClones {
   }
 
   async #cloneAndTell(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
-    const { recordOf, changed, warn } = this.#options;
+    const { recordOf, changed, log } = this.#options;
     try {
       const { repository, createdBy } = await recordOf(tenantId, sessionId);
       if (repository === null) return null;
@@ -107,7 +108,7 @@ export class RepositoryClones {
         if (progress < shown + STEP) return;
         shown = progress;
         changed(tenantId, sessionId, { ...cloning, progress }).catch((error: unknown) => {
-          if (!signal.aborted) warn(tenantId, sessionId, "reporting the progress of a clone failed", error);
+          if (!signal.aborted) log.warn({ tenantId, sessionId, error }, "reporting the progress of a clone failed");
         });
       };
       const failure = await this.#cloneInto(tenantId, sessionId, cloning, createdBy, signal, onProgress).then(() => null, reasonOf);
@@ -121,7 +122,7 @@ export class RepositoryClones {
       });
       return failure;
     } catch (error) {
-      warn(tenantId, sessionId, "cloning a repository failed", error);
+      log.warn({ tenantId, sessionId, error }, "cloning a repository failed");
       return "The repository could not be cloned. The gateway's log has the reason.";
     }
   }

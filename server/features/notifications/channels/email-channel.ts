@@ -1,14 +1,15 @@
 import type { Config } from "../../../core/config/environment.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { SendEmail } from "../../../identity/provider/email.ts";
 import { emailOf } from "./email.ts";
-import type { Channel, Message, Recipient, Warn } from "./message.ts";
+import type { Channel, Message, Recipient } from "./message.ts";
 
 export interface EmailChannelOptions {
   readonly config: Pick<Config, "mail" | "publicUrl">;
   readonly members: Pick<MemberDirectory, "read">;
-  readonly warn: Warn;
+  readonly log: Logger;
 }
 
 /** Notifies people by email. */
@@ -29,7 +30,7 @@ export class EmailChannel implements Channel {
   }
 
   async send(to: Recipient, message: Message): Promise<number> {
-    const { config, warn } = this.#options;
+    const { config, log } = this.#options;
     const { mail, publicUrl } = config;
     const address = await this.addressOf(to);
     if (mail === null || publicUrl === null || address === null) return 0;
@@ -40,7 +41,7 @@ export class EmailChannel implements Channel {
     try {
       await this.#sendMail(emailOf(address, message, publicUrl));
     } catch (error) {
-      warn(to.tenantId, "", "sending a notification email failed", error);
+      log.warn({ tenantId: to.tenantId, error }, "sending a notification email failed");
       throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server rejected the email. The gateway's log has its response.");
     }
     return 1;

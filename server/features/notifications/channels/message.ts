@@ -33,6 +33,3 @@ export interface Channel {
    */
   send(to: Recipient, message: Message): Promise<number>;
 }
-
-/** Logs a failure. */
-export type Warn = (tenantId: string, sessionId: string, message: string, error: unknown) => void;

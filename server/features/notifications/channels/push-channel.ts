@@ -1,7 +1,8 @@
 import type { PushSubscription } from "web-push";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
-import type { Channel, Message, Recipient, Warn } from "./message.ts";
+import type { Channel, Message, Recipient } from "./message.ts";
 import { pushDevices } from "./push-devices.ts";
 import type { PushKeys } from "./push-keys.ts";
 import { pushMessageOf, topicOf } from "./push-message.ts";
@@ -13,7 +14,7 @@ export interface PushChannelOptions {
   readonly fetch: typeof fetch;
   /** Address of the gateway, which tells push services who sends; null if it is unknown. */
   readonly publicUrl: string | null;
-  readonly warn: Warn;
+  readonly log: Logger;
 }
 
 /** Time for which push services keep a message for a device that is off, in seconds: as long as its answer links are valid. */
@@ -65,7 +66,7 @@ export class PushChannel implements Channel {
 
   /** Sends a message to a device. Returns the status; 0 if the push service cannot be reached. */
   async #post(to: Recipient, subscription: PushSubscription, payload: string, topic: string): Promise<number> {
-    const { keys, fetch, publicUrl, warn } = this.#options;
+    const { keys, fetch, publicUrl, log } = this.#options;
     const { generateRequestDetails } = await import("web-push");
     const subject = publicUrl?.startsWith("https:") ? new URL(publicUrl).origin : NO_ADDRESS;
     try {
@@ -82,11 +83,11 @@ export class PushChannel implements Channel {
         body: new Uint8Array(body),
       });
       if (!response.ok && !GONE.has(response.status)) {
-        warn(to.tenantId, "", "a push service rejected a message", new Error(`Status ${response.status}.`));
+        log.warn({ tenantId: to.tenantId, status: response.status }, "a push service rejected a message");
       }
       return response.status;
     } catch (error) {
-      warn(to.tenantId, "", "a push message failed", error);
+      log.warn({ tenantId: to.tenantId, error }, "a push message failed");
       return 0;
     }
   }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { WebhookNotification } from "../../../../generated/gateway/types.ts";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
 import type { Message } from "./message.ts";
 import { WebhookChannel } from "./webhook-channel.ts";
 
@@ -24,7 +25,7 @@ async function sentTo(webhookUrl: string): Promise<WebhookNotification> {
       return new Response("ok");
     },
     publicUrl: null,
-    warn: () => undefined,
+    log: testLog(),
   });
   expect(await channel.send({ tenantId: "acme", userId: "ada" } as never, MESSAGE)).toBe(1);
   return bodies[0] as WebhookNotification;

@@ -1,9 +1,10 @@
 import type { WebhookNotification } from "../../../../generated/gateway/types.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import { escaped } from "../../integrations/slack/slack-message.ts";
 import type { NotificationSettingsStore } from "../settings/settings-store.ts";
-import type { Channel, Message, Recipient, Warn } from "./message.ts";
+import type { Channel, Message, Recipient } from "./message.ts";
 import { pageOf, reasonOf } from "./message-texts.ts";
 
 export interface WebhookChannelOptions {
@@ -12,7 +13,7 @@ export interface WebhookChannelOptions {
   readonly fetch: typeof fetch;
   /** Address of the gateway; null if it is unknown. */
   readonly publicUrl: string | null;
-  readonly warn: Warn;
+  readonly log: Logger;
 }
 
 /** Notifies people by a request to their own URL, such as an incoming webhook of a chat. */
@@ -24,7 +25,7 @@ export class WebhookChannel implements Channel {
   }
 
   async send(to: Recipient, message: Message): Promise<number> {
-    const { settings, fetch, publicUrl, warn } = this.#options;
+    const { settings, fetch, publicUrl, log } = this.#options;
     const { webhookUrl } = (await settings.read(to.tenantId, to.userId)).settings;
     if (webhookUrl === undefined) return 0;
     const response = await fetch(webhookUrl, {
@@ -32,7 +33,7 @@ export class WebhookChannel implements Channel {
       headers: { "content-type": "application/json" },
       body: JSON.stringify(forChat(webhookUrl, bodyOf(message, publicUrl))),
     }).catch((error: unknown) => {
-      warn(to.tenantId, "", "a notification by webhook failed", error);
+      log.warn({ tenantId: to.tenantId, error }, "a notification by webhook failed");
       const reason = error instanceof HostNotPermittedError ? error.message : "The URL does not respond.";
       throw new GatewayError("INTEGRATION_UNAVAILABLE", reason);
     });

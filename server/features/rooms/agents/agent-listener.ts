@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ANY_EVENT } from "../../../../packages/rooms/src/core/definitions.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
@@ -13,7 +14,7 @@ export interface AgentListenerOptions {
   readonly rooms: Pick<Rooms, "on">;
   readonly room: Room;
   readonly store: Pick<AgentStore, "change">;
-  readonly warn: (error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Names of the events that start turns. */
@@ -67,7 +68,7 @@ export class AgentListener {
 
   /** Reads until nothing is unread. Never rejects. */
   async #readAll(): Promise<void> {
-    const { tenantId, key, store, warn } = this.#options;
+    const { tenantId, key, store, log } = this.#options;
     const { signal } = this.#closing;
     this.#isReading = true;
     while (this.#hasNews && !signal.aborted) {
@@ -77,7 +78,7 @@ export class AgentListener {
         await store.change(tenantId, key, (progress) => this.#read(progress));
       } catch (error) {
         if (signal.aborted) break;
-        warn(error);
+        log.warn({ error }, "reading the events of a room for an agent failed");
         this.#hasNews = true;
         pause = RETRY_MS;
       }

@@ -1,5 +1,6 @@
 import type { RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import { nullIfDeleted, stopTurn } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
@@ -18,7 +19,7 @@ export interface RoomAgentsOptions {
   readonly sessions: Pick<OwnerCalls, "define">;
   readonly store: AgentStore;
   /** Logs a failure that is not reported to a client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
   readonly now: () => number;
 }
 
@@ -87,7 +88,9 @@ export class RoomAgents implements PlacedAgents {
     };
     for (const room of rooms.list()) update(room);
     const unwatch = rooms.watch(({ type, room }) => (type === "deleted" ? this.#seat(tenant, room, { agents: [] }) : update(room)));
-    this.#deleteStale(tenant).catch((error: unknown) => this.#warn(tenant, "deleting the progress of former agents failed", error));
+    this.#deleteStale(tenant).catch((error: unknown) =>
+      this.#options.log.warn({ tenantId: tenant.tenantId, error }, "deleting the progress of former agents failed"),
+    );
     return () => {
       unwatch();
       for (const room of rooms.list()) for (const listener of this.#seats.get(room)?.values() ?? []) listener.close();
@@ -106,13 +109,13 @@ export class RoomAgents implements PlacedAgents {
       seats.delete(agentType);
       listener.close();
       this.#remove(tenantId, listener.key).catch((error: unknown) =>
-        this.#warn(tenant, "deleting the progress of former agents failed", error),
+        this.#options.log.warn({ tenantId: tenant.tenantId, error }, "deleting the progress of former agents failed"),
       );
     }
     const since = updatedAt === undefined ? now() : Date.parse(updatedAt);
-    const warn = (error: unknown) => this.#warn(tenant, "reading the events of a room for an agent failed", error);
+    const log = this.#options.log.child({ tenantId });
     for (const { agentType, events: names } of agents) {
-      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: keyOf(room, agentType), rooms, room, store, warn });
+      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: keyOf(room, agentType), rooms, room, store, log });
       seats.set(agentType, listener);
       listener.follow({ names, since });
     }
@@ -150,10 +153,6 @@ export class RoomAgents implements PlacedAgents {
 
   #stopJobs(agentId: string): void {
     for (const [removal, id] of this.#removals) if (id === agentId) removal.abort();
-  }
-
-  #warn({ tenantId }: TenantRooms, message: string, error: unknown): void {
-    this.#options.warn(tenantId, "", message, error);
   }
 }
 

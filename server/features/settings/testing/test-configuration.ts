@@ -1,6 +1,7 @@
 import { onTestFinished } from "vitest";
 import type { Role } from "../../../../generated/gateway/types.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
 import type { SessionFinder } from "../../../core/request/authorize.ts";
 import { Member } from "../../../core/request/membership.ts";
 import { sessionNotFound } from "../../../sessions/session-not-found.ts";
@@ -57,7 +58,7 @@ export async function testConfiguration(addresses?: readonly string[], now = Dat
   return {
     store,
     notes,
-    service: new ConfigurationService({ store, sessions, warn: (...warn) => notes.push(warn.slice(0, 3).join(" ")) }),
+    service: new ConfigurationService({ store, sessions, log: testLog(({ msg }) => notes.push(msg)) }),
   };
 }
 

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { onTestFinished } from "vitest";
 import { JournalReaders } from "../../../core/jobs/journal-readers.ts";
 import { ACME, openTestJobs } from "../../../core/jobs/testing/test-jobs.ts";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { EncryptionKeys } from "../../../core/security/encryption-keys.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { SealedSecrets } from "../../../core/security/sealed-secrets.ts";
@@ -19,14 +20,14 @@ export async function openTestWebhooks() {
   const jobs = await openTestJobs([]);
   const { storage, runner, clock } = jobs;
   const now = () => Date.now() + clock.ahead;
-  const warn = (...warning: unknown[]) => void jobs.warnings.push(warning);
+  const log = testLog((line) => jobs.warnings.push(line));
   const secrets = new SealedSecrets(new EncryptionKeys([], `${jobs.root}/encryption-keys`));
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(["127.0.0.1"]), now });
   const sender = new Deliveries({ storage, webhooks, deliveries, journal: new JournalReader(storage), client, now });
   runner.defineJob(sender.job);
-  const readers = new JournalReaders({ storage, warn });
+  const readers = new JournalReaders({ storage, log });
   readers.defineReader(webhooksReader(webhooks, now));
   onTestFinished(() => readers.close());
   return {

@@ -4,6 +4,7 @@ import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import type { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
@@ -33,7 +34,7 @@ export interface ObjectsOptions {
   readonly gate: Pick<TenantGate, "check" | "isActive">;
   /** Whether a file of the tenant, which may be deleted, has this content. */
   readonly isUsed: (tenantId: string, hash: string) => Promise<boolean>;
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /**
@@ -123,7 +124,7 @@ export class Objects {
   /** Removes an object unless it is used. Logs a failure: the next sweep tries again. */
   async release(tenantId: string, hash: string): Promise<void> {
     await this.#removeUnused(tenantId, hash).catch((error: unknown) =>
-      this.#options.warn(tenantId, "", "removing an object failed", error),
+      this.#options.log.warn({ tenantId, error }, "removing an object failed"),
     );
   }
 
@@ -200,17 +201,15 @@ export class Objects {
   }
 
   #missing(tenantId: string, hash: string): GatewayError {
-    this.#options.warn(tenantId, "", "object is missing", new Error(`There is no object with the hash ${hash}.`));
+    this.#options.log.warn({ tenantId, hash }, "object is missing");
     return new MissingObjectError();
   }
 
   /** Returns the store for new objects. Loads the SDK of S3 only when it is needed. */
   async #store(): Promise<ObjectStore> {
-    const { bucket, warn } = this.#options;
+    const { bucket, log } = this.#options;
     if (bucket === null) return this.#disk;
-    this.#bucket ??= import("./s3-store.ts").then(
-      ({ S3Store }) => new S3Store({ bucket, warn: (tenantId, error) => warn(tenantId, "", "object store request failed", error) }),
-    );
+    this.#bucket ??= import("./s3-store.ts").then(({ S3Store }) => new S3Store({ bucket, log }));
     return this.#bucket;
   }
 

@@ -11,6 +11,7 @@ import {
 } from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";
 import type { BucketConfig } from "../../../core/config/objects.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
 import { withIdleTimeout } from "../../../core/util/idle-timeout.ts";
@@ -27,7 +28,7 @@ const RETRY_MS = 2000;
 export interface S3StoreOptions {
   readonly bucket: BucketConfig;
   /** Receives the cause of a failure, which clients do not see. */
-  readonly warn: (tenantId: string, error: unknown) => void;
+  readonly log: Logger;
   /** Longest time for which the store may be silent, in ms. */
   readonly patienceMs?: number;
 }
@@ -37,13 +38,13 @@ export class S3Store implements ObjectStore {
   readonly #client: S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
-  readonly #warn: S3StoreOptions["warn"];
+  readonly #log: Logger;
   readonly #patienceMs: number;
 
-  constructor({ bucket: { name, prefix, endpoint, region, credentials }, warn, patienceMs = 20_000 }: S3StoreOptions) {
+  constructor({ bucket: { name, prefix, endpoint, region, credentials }, log, patienceMs = 20_000 }: S3StoreOptions) {
     this.#bucket = name;
     this.#prefix = prefix;
-    this.#warn = warn;
+    this.#log = log;
     this.#patienceMs = patienceMs;
     // Each download holds a connection for as long as its client reads, so a limit would let slow clients block all others.
     const agent = { keepAlive: true, maxSockets: Number.POSITIVE_INFINITY };
@@ -147,7 +148,7 @@ export class S3Store implements ObjectStore {
   }
 
   #unavailable(tenantId: string, cause: unknown): GatewayError {
-    this.#warn(tenantId, cause);
+    this.#log.warn({ tenantId, error: cause }, "object store request failed");
     return new GatewayError("OBJECTS_UNAVAILABLE", "The store of files is unavailable. Retry later.", { retryAfterMs: RETRY_MS });
   }
 

@@ -5,6 +5,7 @@ import { Upload as TusUpload } from "tus-js-client";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { Storage } from "../../../core/storage/storage.ts";
@@ -23,8 +24,8 @@ export async function openUploads(bucket: BucketConfig | null) {
   const { storage } = await Storage.open({ root: await temporaryFolder(), openDatabases: 10, onFault: () => undefined });
   const clock = { now: Date.now() };
   const warnings: string[] = [];
-  const warn = (_tenantId: string, _sessionId: string, message: string) => void warnings.push(message);
-  const options = { storage, bucket, gate: new TenantGate(), warn, now: () => clock.now };
+  const log = testLog(({ msg }) => warnings.push(msg));
+  const options = { storage, bucket, gate: new TenantGate(), log, now: () => clock.now };
   const uploads = new Uploads(options);
   const sweeper = new FileSweep({ ...options, uploads, resumable: new ResumableUploads(storage, uploads, options.now) });
   onTestFinished(async () => void (await Promise.all([uploads.objects.close(), storage.close()])));

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../../generated/gateway/types.ts";
 import { AddressRanges } from "../../../core/config/address-ranges.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
 import { isSameSecret } from "../../../core/security/is-same-secret.ts";
@@ -26,7 +27,7 @@ export interface ApiKeyDirectoryOptions {
   /** Returns the time in Unix milliseconds. */
   now: () => number;
   /** Logs a failure that is not reported to any client. */
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  log: Logger;
 }
 
 /** Time between two writes of `lastUsedAt`, in ms. */
@@ -133,12 +134,12 @@ export class ApiKeyDirectory implements KeyAuthenticator {
 
   /** Stores the time of a use in the background, unless one was stored recently. */
   #recordUse(known: KnownKey): void {
-    const { store, now, warn } = this.#options;
+    const { store, now, log } = this.#options;
     const { tenantId, stored } = known;
     if (now() - known.recordedUse < USE_INTERVAL_MS) return;
     known.recordedUse = now();
     store.used(tenantId, stored.id, known.recordedUse).catch((error: unknown) => {
-      warn(tenantId, "", "failed to store the use of an API key", error);
+      log.warn({ tenantId, error }, "failed to store the use of an API key");
     });
   }
 }

@@ -55,7 +55,7 @@ export class AudienceGuard {
     const { configured, file, log } = options;
     if (configured !== null) return new AudienceGuard(options, {});
     const guard = new AudienceGuard(options, await readOrNone(file, log));
-    if (guard.#expected === null) log.warn({ variable: VARIABLE }, `${VARIABLE} is not set: the first accepted token decides`);
+    if (guard.#expected === null) log.warn({ variable: VARIABLE }, "AUTH_AUDIENCE is not set: the first accepted token decides");
     else guard.#announce();
     return guard;
   }

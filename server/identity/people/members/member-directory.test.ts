@@ -1,6 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
 import type { Claims, Membership } from "../../../core/request/membership.ts";
 import { predefinedGrant } from "../../../core/request/role-grant.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
@@ -13,9 +14,7 @@ const PEOPLE = 500;
 
 const claims = (userId: string, email = `${userId}@example.com`): Claims => ({ tenantId: TENANT, userId, email, expiresAt: null });
 
-function unexpected(_tenantId: string, _sessionId: string, message: string, error: unknown): never {
-  throw new Error(message, { cause: error });
-}
+const unexpected = testLog((line) => expect.fail(JSON.stringify(line)));
 
 const NO_INDEX = { add: async () => undefined };
 
@@ -28,7 +27,7 @@ async function openDirectory(options: Partial<MemberDirectoryOptions> = {}) {
     sessions: { openTenant },
     index: NO_INDEX,
     autoJoinRole: "member",
-    warn: unexpected,
+    log: unexpected,
     now: () => 7,
     ...options,
   });
@@ -127,7 +126,7 @@ test("the email of a newer token is taken over after a restart, and where none w
   await directory.membership(claims("ada", "old@example.com"));
   await directory.membership(claims("bob", ""));
   const [openTenant, now] = [async () => undefined, () => 8];
-  const next = new MemberDirectory({ storage, sessions: { openTenant }, index: NO_INDEX, autoJoinRole: "member", warn: unexpected, now });
+  const next = new MemberDirectory({ storage, sessions: { openTenant }, index: NO_INDEX, autoJoinRole: "member", log: unexpected, now });
   expect(await next.membership(claims("ada", "new@example.com"))).toMatchObject({ email: "new@example.com" });
   expect(await next.membership(claims("bob", "bob@example.com"))).toMatchObject({ email: "bob@example.com" });
   await expect.poll(() => Promise.all([emailOf("ada"), emailOf("bob")])).toEqual(["new@example.com", "bob@example.com"]);
@@ -136,7 +135,7 @@ test("the email of a newer token is taken over after a restart, and where none w
 
 test("an email that cannot be written down keeps nobody out, and is noted", async () => {
   const notes: unknown[] = [];
-  const { directory, close } = await openDirectory({ warn: (tenantId, _sessionId, message) => notes.push([tenantId, message]) });
+  const { directory, close } = await openDirectory({ log: testLog(({ tenantId, msg }) => notes.push([tenantId, msg])) });
   await directory.membership(claims("ada", "old@example.com"));
   const held = await directory.membership(claims("ada", "old@example.com"));
   await close();

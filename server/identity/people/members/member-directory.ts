@@ -1,4 +1,5 @@
 import type { Permission, Role } from "../../../../generated/gateway/types.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { type Claims, Member } from "../../../core/request/membership.ts";
@@ -22,7 +23,7 @@ export interface MemberDirectoryOptions {
   hasAccounts?: boolean;
   now: () => number;
   /** Logs a failure that is not reported to any client. */
-  warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  log: Logger;
 }
 
 /**
@@ -164,12 +165,12 @@ export class MemberDirectory {
   }
 
   async #writeEmail(tenantId: string, userId: string, email: string): Promise<void> {
-    const { storage, now, warn } = this.#options;
+    const { storage, now, log } = this.#options;
     const statement = setEmail(userId, email, now());
     const subject = `members/${userId}`;
     const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
     await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
-      warn(tenantId, "", "failed to store a member's new email", error);
+      log.warn({ tenantId, error }, "failed to store a member's new email");
     });
   }
 }

@@ -1,3 +1,4 @@
+import type { Logger } from "../../../core/observability/logger.ts";
 import type { EmailDomains } from "../../../core/platform/email-domains.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { SsoProviders as Found, SignedInPerson, SsoProvider } from "../../provider/protocol.ts";
@@ -10,7 +11,7 @@ export interface SsoProvidersOptions {
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
   readonly autoJoin: Pick<AutoJoin, "join">;
   /** Logs a failure that is not reported to any client. */
-  readonly warn: (tenantId: string, sessionId: string, message: string, error: unknown) => void;
+  readonly log: Logger;
 }
 
 /** Returns the ID of a provider among those of all tenants. Tenants may contain dots, names do not. */
@@ -44,7 +45,7 @@ export class SsoProviders {
         .filter((tenantId) => sessions.isActive(tenantId))
         .map((tenantId) =>
           this.#ofTenant(tenantId).catch((error: unknown) => {
-            this.#options.warn(tenantId, "", "failed to read the sign-in providers", error);
+            this.#options.log.warn({ tenantId, error }, "failed to read the sign-in providers");
             unreadable.push(tenantId);
             return [];
           }),
@@ -77,10 +78,10 @@ export class SsoProviders {
   }
 
   async #withSecret(tenantId: string, provider: StoredProvider, domains: readonly string[]): Promise<SsoProvider> {
-    const { store, warn } = this.#options;
+    const { store, log } = this.#options;
     const { name, company, issuer, clientId, endpoints } = provider;
     const clientSecret = await store.secretOf(tenantId, provider).catch((error: unknown) => {
-      warn(tenantId, "", "failed to decrypt the secret of a sign-in provider", error);
+      log.warn({ tenantId, error }, "failed to decrypt the secret of a sign-in provider");
       return null;
     });
     return { id: providerId(tenantId, name), tenantId, company, issuer, clientId, clientSecret, endpoints, domains };
