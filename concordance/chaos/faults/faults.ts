@@ -1,4 +1,4 @@
-import { setClock } from "./clock-faults.ts";
+import type { ChaosNode } from "../cluster/chaos-node.ts";
 import { fallBehind, rejoin, transfer, writeLargeValues } from "./cluster-faults.ts";
 import type { FaultContext } from "./context.ts";
 import { fillDisk, slowDisk } from "./disk-faults.ts";
@@ -45,3 +45,13 @@ export const FAULTS = {
 export type FaultName = keyof typeof FAULTS;
 
 export const FAULT_NAMES = Object.keys(FAULTS) as FaultName[];
+const HOUR_MS = 3_600_000;
+
+/** Sets the clock of a node by an hour, for a while or until the next such fault. Entries must expire as if nothing had happened. */
+async function setClock(context: FaultContext, node: ChaosNode): Promise<boolean> {
+  return await context.useExclusively([node], async () => {
+    node.setClock(context.random.pick([-HOUR_MS, HOUR_MS]));
+    await context.waitDuration();
+    if (context.random.chance(0.6)) node.setClock(0);
+  });
+}

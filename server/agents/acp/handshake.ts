@@ -3,6 +3,7 @@ import {
   type ClientContext,
   type InitializeResponse,
   type LoadSessionRequest,
+  type McpServer,
   methods,
   PROTOCOL_VERSION,
   type PromptCapabilities,
@@ -14,7 +15,6 @@ import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { agentErrorOf, asksForAuthentication } from "./agent-failure.ts";
 import { formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
 import { objectsOf, textField } from "./json-fields.ts";
-import { usableServers } from "./mcp-servers.ts";
 
 /** Capabilities of the gateway as a client of agents. */
 const CAPABILITIES: ClientCapabilities = {
@@ -162,5 +162,19 @@ function methodIds({ authMethods }: InitializeResponse): string[] {
   return objectsOf(authMethods).flatMap((method) => {
     const id = textField(method, "id");
     return id === undefined || method["type"] === "terminal" ? [] : [id];
+  });
+}
+
+/**
+ * Returns the MCP servers that an agent can use. All agents support servers that run as a program, but only some support
+ * HTTP or SSE. Logs the others by name only, because addresses and headers may contain secrets.
+ */
+function usableServers(servers: readonly McpServer[], { agentCapabilities }: InitializeResponse, warn: AgentContext["warn"]): McpServer[] {
+  const capabilities: unknown = isRecord(agentCapabilities) ? agentCapabilities["mcpCapabilities"] : undefined;
+  const speaks = (transport: "http" | "sse") => isRecord(capabilities) && capabilities[transport] === true;
+  return servers.filter((server) => {
+    if (!("type" in server) || speaks(server.type)) return true;
+    warn("omitted an MCP server that the agent does not support", { name: server.name, transport: server.type });
+    return false;
   });
 }

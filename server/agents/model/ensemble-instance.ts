@@ -14,7 +14,6 @@ import type { ModelEndpoint } from "./model-request.ts";
 import { earlierMessages, promptMessage } from "./session-messages.ts";
 import type { ToolSet } from "./tool-set.ts";
 import { TurnLoop } from "./turn-loop.ts";
-import { withoutSecrets } from "./without-secrets.ts";
 
 /** Bytes of the log that are read for each token of the model's context. A token has about four characters. */
 const BYTES_PER_TOKEN = 8;
@@ -131,4 +130,15 @@ export class EnsembleInstance implements AgentInstance {
     const { tools = TOOL_GROUPS } = this.#options.entry;
     this.#options.context.settingsChanged({ modes: tools.length === 0 ? null : this.#modes.modes, options: [] });
   }
+}
+
+/** Removes secrets from the results of tools, which the model's provider receives. */
+function withoutSecrets(tools: ToolSet, secrets: SecretValues): ToolSet {
+  if (secrets.isEmpty) return tools;
+  return {
+    list: () => tools.list(),
+    announce: (call, output) => tools.announce(call, output),
+    call: async (...call) => secrets.removeFrom(await tools.call(...call)),
+    close: () => tools.close(),
+  };
 }

@@ -8,6 +8,7 @@ import { found, retryOnConflict, versioned } from "../request/resource.ts";
 import { journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
+import { isoTime } from "../util/iso-time.ts";
 import { PRIORITIES } from "./add-job.ts";
 import type { JobRunner } from "./job-runner.ts";
 import { cancelRow, countDead, givenUp, type JobRow, listJobs, readJob, runDead, runRow } from "./job-store.ts";
@@ -138,13 +139,9 @@ function toView(row: JobRow): Job {
     ...(message === null ? {} : { message }),
     ...(error === null ? {} : { error }),
     ...(userId === null ? {} : { userId }),
-    ...(runAt === null ? {} : { runAt: instant(runAt) }),
-    createdAt: instant(row.created_at),
-    ...(row.started_at === null ? {} : { startedAt: instant(row.started_at) }),
-    ...(row.ended_at === null ? {} : { endedAt: instant(row.ended_at) }),
+    ...(runAt === null ? {} : { runAt: isoTime(runAt) }),
+    createdAt: isoTime(row.created_at),
+    ...(row.started_at === null ? {} : { startedAt: isoTime(row.started_at) }),
+    ...(row.ended_at === null ? {} : { endedAt: isoTime(row.ended_at) }),
   };
-}
-
-function instant(time: number): string {
-  return new Date(time).toISOString();
 }

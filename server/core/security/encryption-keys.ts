@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { createFileOnce } from "../util/create-file-once.ts";
-import { readIfExists } from "../util/read-if-exists.ts";
+import { readIfExists } from "../util/missing-files.ts";
 
 /** A key that encrypts secrets before they are stored. */
 export interface EncryptionKey {

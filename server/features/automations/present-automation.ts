@@ -1,4 +1,5 @@
 import type { Automation, RecordedRun } from "../../../generated/gateway/types.ts";
+import { isoTime } from "../../core/util/iso-time.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { toSteps } from "./steps/present-step.ts";
 import type { StoredStep } from "./steps/stored-step.ts";
@@ -20,11 +21,11 @@ export function toAutomation(automation: StoredAutomation, lastRun: StoredRun | 
     state,
     ...(problem === null ? {} : { problem }),
     ...(webhookUrl === null ? {} : { webhookUrl }),
-    ...(nextAt === null ? {} : { nextRunAt: instant(nextAt) }),
+    ...(nextAt === null ? {} : { nextRunAt: isoTime(nextAt) }),
     ...(lastRun === null ? {} : { lastRun: toRun(lastRun) }),
     createdBy,
-    createdAt: instant(createdAt),
-    updatedAt: instant(updatedAt),
+    createdAt: isoTime(createdAt),
+    updatedAt: isoTime(updatedAt),
   };
 }
 
@@ -36,19 +37,15 @@ export function toRun(run: StoredRun, steps?: readonly StoredStep[]): RecordedRu
     automationId,
     status,
     cause,
-    plannedAt: instant(plannedAt),
+    plannedAt: isoTime(plannedAt),
     ...(sessionId === null ? {} : { sessionId }),
     ...(turnId === null ? {} : { turnId }),
     ...(steps === undefined || definition.steps === undefined ? {} : { steps: toSteps(definition.steps, steps) }),
     ...(answer === null ? {} : { answer }),
     ...(run.nothingToReport ? { nothingToReport: true } : {}),
-    ...(startedAt === null ? {} : { startedAt: instant(startedAt) }),
-    ...(endedAt === null ? {} : { endedAt: instant(endedAt) }),
+    ...(startedAt === null ? {} : { startedAt: isoTime(startedAt) }),
+    ...(endedAt === null ? {} : { endedAt: isoTime(endedAt) }),
     ...(cost === null ? {} : { cost }),
     ...(error === null ? {} : { error }),
   };
-}
-
-function instant(time: number): string {
-  return new Date(time).toISOString();
 }

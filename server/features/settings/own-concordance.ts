@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
-import { logChildLine } from "./child-log.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
 import type { OwnKeys } from "./own-keys.ts";
 
 export interface OwnConcordanceOptions {
@@ -26,6 +26,7 @@ const LISTENS = / listens on http:\/\/(\S+)/;
 const ANYWHERE = "127.0.0.1:0";
 /** Interval of readiness checks, in ms. */
 const READY_PAUSE_MS = 50;
+const LEVELS = ["warn", "error", "fatal"] as const;
 
 /**
  * Embedded Concordance: a single node in a child process on a loopback port. It is restarted if it exits. It shuts down with the
@@ -126,4 +127,17 @@ export class OwnConcordance {
     createInterface({ input: child.stderr }).on("line", (line) => logChildLine(log, line));
     return child;
   }
+}
+
+/** Forwards a log line of the embedded Concordance to the gateway's log. */
+function logChildLine(log: Logger, line: string): void {
+  const entry = parsedRecord(line);
+  if (entry === null) {
+    // A line that is not JSON explains why the process could not start.
+    log.warn({ concordance: line }, "embedded Concordance log output");
+    return;
+  }
+  const { level, time: _time, msg, ...facts } = entry;
+  const known = LEVELS.find((name) => name === level);
+  if (known !== undefined) log[known]({ concordance: facts }, String(msg));
 }

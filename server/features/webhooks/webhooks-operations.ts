@@ -11,6 +11,7 @@ import { checkPreconditions, created, found, retryOnConflict, versioned } from "
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { isoTime } from "../../core/util/iso-time.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
 import { afterSuccess, cancelAll, type Deliveries, sendNow, withoutJob } from "./deliveries.ts";
 import { addDeliveryOfNewest, type DeliveryStore, type StoredDelivery, storeAttempt } from "./delivery-store.ts";
@@ -169,10 +170,10 @@ function toView(webhook: NewWebhookRow & Partial<StoredWebhook>): Webhook {
     ...(description === null ? {} : { description }),
     enabled,
     ...(disabledReason === null ? {} : { disabledReason }),
-    ...(failingSince === null ? {} : { failingSince: instant(failingSince) }),
-    ...(previousExpiresAt === null ? {} : { previousSecretExpiresAt: instant(previousExpiresAt) }),
+    ...(failingSince === null ? {} : { failingSince: isoTime(failingSince) }),
+    ...(previousExpiresAt === null ? {} : { previousSecretExpiresAt: isoTime(previousExpiresAt) }),
     createdBy,
-    createdAt: instant(createdAt),
+    createdAt: isoTime(createdAt),
   };
 }
 
@@ -184,11 +185,7 @@ function toDelivery({ id, entry, state, attempts, nextAttemptAt, createdAt }: St
     subject: entry.subject,
     state,
     attempts: [...attempts],
-    ...(nextAttemptAt === null ? {} : { nextAttemptAt: instant(nextAttemptAt) }),
-    createdAt: instant(createdAt),
+    ...(nextAttemptAt === null ? {} : { nextAttemptAt: isoTime(nextAttemptAt) }),
+    createdAt: isoTime(createdAt),
   };
-}
-
-function instant(time: number): string {
-  return new Date(time).toISOString();
 }

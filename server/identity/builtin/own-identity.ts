@@ -4,8 +4,8 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
 import type { FromIdentity, IdentityQuestion, IdentityQuestions, IdentitySettings, ToIdentity } from "../provider/protocol.ts";
-import { logIdentityLine } from "./identity-log.ts";
 
 /** Answers the questions of the identity process. */
 export type IdentityAnswers = {
@@ -143,4 +143,13 @@ export class OwnIdentity {
 function sendTo(child: ChildProcess, message: ToIdentity): void {
   // An error means that the process has exited.
   if (child.connected) child.send(message, () => undefined);
+}
+
+/** Forwards a line of the identity process to the gateway's log. */
+function logIdentityLine(log: Logger, line: string): void {
+  const { level, msg } = parsedRecord(line) ?? {};
+  // A line that is not JSON explains why the process could not start.
+  if (msg === undefined) log.warn({ identity: line }, "identity process log output");
+  else if (level === "error") log.error({ identity: msg }, "identity process reported an error");
+  else log.warn({ identity: msg }, "identity process reported a problem");
 }

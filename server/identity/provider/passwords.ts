@@ -1,5 +1,3 @@
-import { isBreached } from "./breached-passwords.ts";
-
 /** Minimum length of a password that is the only factor, as NIST SP 800-63B requires it. */
 export const SHORTEST_PASSWORD = 15;
 /** Maximum length of a password. Bounds the time that its checks take. */
@@ -8,6 +6,8 @@ export const MAX_PASSWORD_LENGTH = 128;
 const DIFFERENT = 6;
 /** Beginnings of the passwords that are tried first; lists of leaked ones contain few others of this length. */
 const COMMON = ["password", "qwertyuiop", "1234567890", "0123456789", "abcdefghij", "iloveyou", "letmein", "welcome", "diminuendo"];
+/** Passwords that were found in breaches, in lower case. Loaded when somebody sets a password for the first time. */
+let breached: Promise<ReadonlySet<string>> | undefined;
 
 export function hasAllowedLength({ length }: string): boolean {
   return length >= SHORTEST_PASSWORD && length <= MAX_PASSWORD_LENGTH;
@@ -23,4 +23,23 @@ export async function weaknessOf(password: string, email: string): Promise<strin
   if (name.length > 3 && text.startsWith(name)) return "The password begins with your email address. Use several words.";
   if (await isBreached(password)) return "The password consists of some that are known from breaches. Use several random words.";
   return null;
+}
+
+/**
+ * Whether a password consists of one or two passwords of the list, also if they are repeated. Few of the list are as long as a password
+ * has to be, so people put several together. The list is part of the program, so nobody learns of the password.
+ */
+async function isBreached(password: string): Promise<boolean> {
+  breached ??= load();
+  const list = await breached;
+  const text = password.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
+  // `dragondragondragon` is `dragon`.
+  const once = /^(.+?)\1*$/u.exec(text)?.[1] ?? text;
+  if (list.has(once)) return true;
+  return Array.from(once, (_, index) => index).some((index) => list.has(once.slice(0, index)) && list.has(once.slice(index)));
+}
+
+async function load(): Promise<ReadonlySet<string>> {
+  const { dictionary } = await import("@zxcvbn-ts/language-common");
+  return new Set(dictionary["passwords-common"]);
 }

@@ -1,4 +1,5 @@
 import type { AutomationStep, RecordedStep } from "../../../../generated/gateway/types.ts";
+import { isoTime } from "../../../core/util/iso-time.ts";
 import { type StoredStep, stepsBefore } from "./stored-step.ts";
 
 /** Converts the steps of a run to the representation sent to clients. */
@@ -19,14 +20,10 @@ function present(step: StoredStep | undefined): Partial<RecordedStep> {
     ...(question === null ? {} : { question }),
     ...(comment === null || comment === "" ? {} : { comment }),
     ...(decidedBy === null ? {} : { decidedBy }),
-    ...(decideUntil === null ? {} : { decideUntil: instant(decideUntil) }),
-    ...(startedAt === null ? {} : { startedAt: instant(startedAt) }),
-    ...(endedAt === null ? {} : { endedAt: instant(endedAt) }),
+    ...(decideUntil === null ? {} : { decideUntil: isoTime(decideUntil) }),
+    ...(startedAt === null ? {} : { startedAt: isoTime(startedAt) }),
+    ...(endedAt === null ? {} : { endedAt: isoTime(endedAt) }),
     ...(cost === null ? {} : { cost }),
     ...(error === null ? {} : { error }),
   };
-}
-
-function instant(time: number): string {
-  return new Date(time).toISOString();
 }

@@ -1,7 +1,7 @@
 import { appendFile } from "node:fs/promises";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { readIfExists } from "../../../core/util/read-if-exists.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
 
 const REFERENCE = new RegExp(SCALARS.GitReference.pattern);
 /** Names that git or GitHub may take for another ref, and those that the gateway gives to the branches of sessions. */

@@ -1,8 +1,9 @@
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
+import { shortened } from "../../../core/util/shortened.ts";
 import type { Email } from "../../../identity/provider/email.ts";
 import type { Message } from "./message.ts";
-import { answerPath, pageOf, reasonOf, shortened } from "./message-texts.ts";
+import { answerPath, pageOf, reasonOf } from "./message-texts.ts";
 
 const SUBJECT_LENGTH = 150;
 

@@ -18,11 +18,6 @@ export function reasonOf(kind: NotificationKind): string {
   return REASONS[kind] ?? "Notification";
 }
 
-/** Cuts text to a number of UTF-16 code units. Pure. */
-export function shortened(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, length - 1).toWellFormed()}…`;
-}
-
 /** Path of the console's page about a resource, below the address of the gateway. Pure. */
 export function pageOf(subject: string): string {
   if (subject.startsWith("automation")) return subject;

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import type { PushMessage } from "../../../../generated/gateway/types.ts";
+import { shortened } from "../../../core/util/shortened.ts";
 import type { Message } from "./message.ts";
-import { answerPath, reasonOf, shortened } from "./message-texts.ts";
+import { answerPath, reasonOf } from "./message-texts.ts";
 
 /** Maximum size of a message in bytes: what is left of the 4,096 that push services accept after encryption. */
 export const PUSH_BYTES = 3993;

@@ -3,6 +3,7 @@ import type { InboxEntry, NotificationKind } from "../../../../generated/gateway
 import { BY_GATEWAY, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import { shortened } from "../../../core/util/shortened.ts";
 
 /** A notification to be stored for a person. */
 export interface NewItem {
@@ -154,7 +155,15 @@ export function insertItem(item: NewItem, isListed: boolean, now: number): { ite
   // @reads sessions: the session may be deleted at the same time.
   const sql = `INSERT OR IGNORE INTO inbox_items (id, user_id, kind, title, text, subject, key, session_id, run_id, is_listed, created_at)
     SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE ? IS NULL OR EXISTS (SELECT 1 FROM sessions WHERE id = ?)`;
-  const values = [itemId, userId, kind, shortened(title, TITLE_LENGTH), shortened(text, TEXT_LENGTH), subject, key];
+  const values = [
+    itemId,
+    userId,
+    kind,
+    shortened(title.toWellFormed(), TITLE_LENGTH),
+    shortened(text.toWellFormed(), TEXT_LENGTH),
+    subject,
+    key,
+  ];
   const sessionId = SESSION.exec(subject)?.[1] ?? null;
   const insert = { sql, params: [...values, sessionId, runId, isListed ? 1 : 0, now, sessionId, sessionId] };
   const entry = journalEntry(BY_GATEWAY, { type: "notification.created", subject: `members/${userId}`, data: { itemId } });
@@ -188,9 +197,4 @@ function toItem(row: Row): StoredItem {
 
 function instantOf(time: number | null): string | null {
   return time === null ? null : new Date(time).toISOString();
-}
-
-function shortened(text: string, length: number): string {
-  const wellFormed = text.toWellFormed();
-  return wellFormed.length <= length ? wellFormed : `${wellFormed.slice(0, length - 1).toWellFormed()}…`;
 }

@@ -8,6 +8,7 @@ import type { Call } from "../../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { listed, pageNewestFirst } from "../../../core/request/paging.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../../core/request/resource.ts";
+import { isoTime } from "../../../core/util/iso-time.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../access/open-access.ts";
 import type { ApiKeyDirectory } from "./api-key-directory.ts";
@@ -151,16 +152,12 @@ function toView(key: Omit<StoredKey, "number">): ApiKey {
     name,
     permissions: [...permissions],
     ...(allowedAddresses.length === 0 ? {} : { allowedAddresses: [...allowedAddresses] }),
-    ...(key.expiresAt === null ? {} : { expiresAt: instant(key.expiresAt) }),
-    ...(key.previousExpiresAt === null ? {} : { previousExpiresAt: instant(key.previousExpiresAt) }),
-    ...(key.lastUsedAt === null ? {} : { lastUsedAt: instant(key.lastUsedAt) }),
+    ...(key.expiresAt === null ? {} : { expiresAt: isoTime(key.expiresAt) }),
+    ...(key.previousExpiresAt === null ? {} : { previousExpiresAt: isoTime(key.previousExpiresAt) }),
+    ...(key.lastUsedAt === null ? {} : { lastUsedAt: isoTime(key.lastUsedAt) }),
     createdBy,
-    createdAt: instant(createdAt),
+    createdAt: isoTime(createdAt),
   };
-}
-
-function instant(time: number): string {
-  return new Date(time).toISOString();
 }
 
 function timeOf(text: string | null | undefined): number | null {

@@ -2,7 +2,7 @@ import { createHmac, randomBytes } from "node:crypto";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { createFileOnce } from "../../../core/util/create-file-once.ts";
-import { readIfExists } from "../../../core/util/read-if-exists.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
 import { replaceFile } from "../../../core/util/replace-file.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 

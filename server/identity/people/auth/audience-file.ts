@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { readIfExists } from "../../../core/util/read-if-exists.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
 import { replaceFile } from "../../../core/util/replace-file.ts";
 
 /** Stored audiences by issuer. */
