@@ -2,11 +2,16 @@ import { globSync, readFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { memoryFolder } from "./scripts/test/memory-folder.ts";
 import { slowestFirst } from "./scripts/test/slowest-first.ts";
 
 /* The name of a test file decides its project; docs/internals/contributing.md has the table. */
 
 type Options = NonNullable<TestProjectInlineConfiguration["test"]>;
+
+const NODE_COMPILE_CACHE = process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "node-compile-cache");
+// Workers inherit it. Set `TMPDIR` to test on a disk.
+process.env["TMPDIR"] ??= memoryFolder() ?? tmpdir();
 
 const WORKERS = 2;
 const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages,examples}";
@@ -36,7 +41,7 @@ const SHARED_PROCESS: Options = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
   setupFiles: ["./scripts/test/setup.ts"],
   // Programs that tests start then strip the types of a module only once.
-  env: { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "node-compile-cache") },
+  env: { NODE_COMPILE_CACHE },
   // A larger young generation saves collections.
   execArgv: ["--min-semi-space-size=16"],
 };

@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
+import { tmpdir } from "node:os";
 
 /*
- * Runs in full, and with new seeds, the checks of which `.ci/run` runs a sample: `npm run verify:release [-- SEED]`. Takes about
+ * Runs in full, with new seeds and with files on a disk, the checks of which `.ci/run` runs a sample: `npm run verify:release [-- SEED]`. Takes about
  * two hours.
  */
 
@@ -28,7 +29,7 @@ const failed = SCRIPTS.filter((script) => {
   return (
     spawnSync("npm", ["run", "--silent", ...script], {
       stdio: "inherit",
-      env: { ...process.env, FULL: "1", SEED: String(seed) },
+      env: { ...process.env, FULL: "1", TMPDIR: tmpdir(), SEED: String(seed) },
     }).status !== 0
   );
 });

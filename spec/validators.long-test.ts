@@ -1,10 +1,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../scripts/test/sample.ts";
 import { parsed } from "./test/example-files.ts";
 import { placed, placesIn } from "./test/places.ts";
 import { modelValidator, officialValidator } from "./test/reference-validators.ts";
 import { everywhere, SPECS, type Spec } from "./test/specs.ts";
 
+const sample = useSample();
 const [GATEWAY, CONCORDANCE] = SPECS as [Spec, Spec];
 const CHECKED = everywhere(({ standalone }) => standalone.keys());
 const SENT = everywhere(({ sent }) => sent);
@@ -150,6 +152,7 @@ test.each(CHECKED)("the validator of %s throws at no JSON, and says why it rejec
       expect(typeof accepted).toBe("boolean");
       if (accepted === false) expect(validate?.errors?.length).toBeGreaterThan(0);
     }),
+    sample.runs(25, 500),
   );
 });
 
@@ -187,7 +190,7 @@ test.each(WIRE)("the three validators of %s agree on any value", (_, spec, type)
       expect(modelValidator(type, spec.name)(structuredClone(value))).toBe(verdict);
       if (spec.standalone.has(type)) expect(spec.accepts(type, structuredClone(value))).toBe(verdict);
     }),
-    { numRuns: 200 },
+    sample.runs(25, 500),
   );
 });
 

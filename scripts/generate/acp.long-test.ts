@@ -7,6 +7,7 @@ import { AGENT_METHODS, CLIENT_METHODS } from "../../generated/acp/methods.ts";
 import * as validators from "../../generated/acp/validators.js";
 import { ACP_METHOD_NEEDS } from "../../generated/gateway/access-tables.ts";
 import type { Validator } from "../../generated/runtime/validation.ts";
+import { useSample } from "../test/sample.ts";
 import { emitAcp } from "./acp.ts";
 
 /* The generated validators of the Agent Client Protocol, against those that its own library reads messages with. */
@@ -163,6 +164,8 @@ const others = fc.oneof(
   fc.jsonValue({ maxDepth: 2 }),
 );
 
+const RUNS = useSample().runs(200, 5000);
+
 const mutated = (type: string) =>
   fc.tuple(fc.constantFrom(...(SAMPLES[type] ?? [])), fc.nat(), others, fc.boolean()).map(([sample, nth, other, add]) => {
     const paths = pathsIn(sample);
@@ -175,7 +178,7 @@ test.each(TYPES)("a %s is judged as the protocol's own library judges it, whatev
     fc.property(mutated(type), (value) => {
       expect([JSON.stringify(value), accepts(type, value)]).toEqual([JSON.stringify(value), theyAccept(type, value)]);
     }),
-    { numRuns: 2000 },
+    RUNS,
   );
 });
 

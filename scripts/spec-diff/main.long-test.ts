@@ -8,8 +8,9 @@ import { type Sample, sample } from "./sample.ts";
 
 const COMMAND = fileURLToPath(new URL("main.ts", import.meta.url));
 const IDENTITY = { GIT_AUTHOR_NAME: "A", GIT_AUTHOR_EMAIL: "a@example.com", GIT_COMMITTER_NAME: "A", GIT_COMMITTER_EMAIL: "a@example.com" };
+const { PATH, NODE_COMPILE_CACHE } = process.env;
 /** Nothing of the machine's own git, nor of a repository that the tests run in. */
-const ENVIRONMENT = { PATH: process.env["PATH"], HOME: tmpdir(), GIT_CONFIG_NOSYSTEM: "1", GIT_CEILING_DIRECTORIES: tmpdir(), ...IDENTITY };
+const ENVIRONMENT = { PATH, NODE_COMPILE_CACHE, HOME: tmpdir(), GIT_CONFIG_NOSYSTEM: "1", GIT_CEILING_DIRECTORIES: tmpdir(), ...IDENTITY };
 
 interface Ended {
   code: number;

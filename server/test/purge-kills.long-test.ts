@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { useSample } from "../../scripts/test/sample.ts";
+import { range, useSample } from "../../scripts/test/sample.ts";
 import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
 import { isRunning, startedWith } from "../agents/process/testing/processes.ts";
 import { apiOf, filesWith, leaveMarks } from "../features/tenants/testing/test-tenants.ts";
@@ -12,7 +12,9 @@ import { TestClient } from "./fixtures/test-client.ts";
 import { TestIssuer } from "./fixtures/test-issuer.ts";
 
 const KILLER = new URL("../features/tenants/testing/kill-in-purge.ts", import.meta.url).href;
-const SEED = String(useSample().seed);
+const sample = useSample();
+/** Numbers of completed steps, up to more than a purge has. */
+const KILL_AFTER = sample.oneIn(4, range(0, 100));
 const MARKER = "zqmarkerofacme";
 const WAIT = { timeout: 120_000 };
 
@@ -24,7 +26,8 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
   const tokenOf = (tenantId: string, sub: string) => issuer.token({ tenant_id: tenantId, sub });
   const [olga, ada, gil] = [await tokenOf("staff", "olga"), await tokenOf("acme", "ada"), await tokenOf("globex", "gil")];
   const access = { DEV_MODE: "false", AUTH_URL: issuer.url, OPERATORS: "olga" };
-  const env = { ...access, AGENTS_FILE: agents, LOG_LEVEL: "error", KILL_SEED: SEED, NODE_OPTIONS: `--import=${KILLER}` };
+  const killer = { KILL_SEED: String(sample.seed), KILL_AFTER: JSON.stringify(KILL_AFTER), NODE_OPTIONS: `--import=${KILLER}` };
+  const env = { ...access, AGENTS_FILE: agents, LOG_LEVEL: "error", ...killer };
   const gateway = await GatewayProcess.start({ dataDir, env });
   const operator = apiOf(gateway.url, olga);
   await leaveMarks(gateway.url, ada, MARKER);
@@ -56,10 +59,9 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
     // It may die before it reports that it listens.
     await gateway.restart().catch(() => undefined);
   }
-  expect(killedAfter.map(({ length }) => length)).toEqual(killedAfter.map((_, done) => done));
-  expect(killedAfter.at(-1)).toEqual(
-    expect.arrayContaining(["journal", "sessions", "files", "imports", "configuration", "keys", "registry", "platform"]),
-  );
+  expect(killedAfter.map(({ length }) => length)).toEqual(KILL_AFTER.slice(0, Math.max(2, killedAfter.length)));
+  const steps = ["journal", "sessions", "files", "imports", "configuration", "keys", "registry", "platform"];
+  if (sample.isFull) expect(killedAfter.at(-1)).toEqual(expect.arrayContaining(steps));
 
   expect(filesWith(dataDir, MARKER)).toEqual([]);
   expect(filesWith(dataDir, "acme").filter((path) => !path.startsWith("platform.db"))).toEqual([]);

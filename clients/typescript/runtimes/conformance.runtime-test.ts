@@ -9,7 +9,7 @@ test.each([
   ["Bun", `${BIN}bun ${DRIVER}`],
   ["Deno", `${BIN}deno run --quiet --no-config --allow-net ${DRIVER}`],
 ])("the SDK passes every scenario on %s", async (_, client) => {
-  const { report } = await runSuite(client, "--jobs", "2", "--timeout-ms", "120000");
+  const { report } = await runSuite(client, "--timeout-ms", "120000");
   expect(report.scenarios.filter(({ ok }) => !ok)).toEqual([]);
   expect(report.passed).toBeGreaterThanOrEqual(25);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { ConcordanceCluster, ConcordanceProcess, until } from "../../test/fixtures/concordance-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { refusal, type TestCaller, testCaller, testConfiguration } from "./testing/test-configuration.ts";
@@ -17,7 +18,9 @@ function inOrder(updates: TestCaller["updates"]): boolean {
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
-test("100 subscribers of two gateways have each of 10,000 changes once and in order, though the leader is killed in the middle", async () => {
+const CHANGES = useSample().size(2000, 10_000);
+
+test("100 subscribers of two gateways have each of thousands of changes once and in order, though the leader is killed in the middle", async () => {
   const cluster = await ConcordanceCluster.start(3);
   // Each gateway watches another node first; one of them the leader.
   const gateways = await Promise.all([testConfiguration(cluster.addresses), testConfiguration(cluster.addresses.toReversed())]);
@@ -25,7 +28,6 @@ test("100 subscribers of two gateways have each of 10,000 changes once and in or
   await Promise.all(subscribers.map((caller, at) => (gateways[at % 2] as (typeof gateways)[0]).service.subscribe(TENANT, caller)));
   const leader = await cluster.leader();
   const writer = testCaller();
-  const CHANGES = 10_000;
   const BATCH = 50;
   const seen = subscribers[0] as TestCaller;
   let isKilled: Promise<void> | null = null;

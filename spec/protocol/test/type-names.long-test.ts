@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { createTester } from "@typespec/compiler/testing";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { $lib } from "../src/lib.ts";
 import { GeneratedFolder } from "./generated-folder.ts";
 
@@ -46,7 +47,8 @@ function namesIn(files: Readonly<Record<string, string>>): Set<string> {
 
 const sample = await compiled(ROLES.map((_, role) => protocol(`sample${role}`, "Sample", role)));
 const OWN = new Set(["Ask", "Do", "Done", "Told"]);
-const NAMES = [...namesIn(sample.outputs)].filter((name) => !OWN.has(name));
+const CANDIDATES = [...namesIn(sample.outputs)].filter((name) => !OWN.has(name));
+const NAMES = [...new Set(["Promise", "Sample", ...useSample().oneIn(6, CANDIDATES)])];
 
 test("a type may have any name that the generated code declares or uses, or is rejected", async () => {
   const protocols = NAMES.flatMap((name, index) => ROLES.map((_, role) => protocol(`p${index}_${role}`, name, role)));
