@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Cluster, statusOf, until } from "../testing/cluster.ts";
 import { kv, rest } from "../testing/rest.ts";
 import { delayCommits, SLOWABLE_DISK } from "../testing/slow-disk.ts";
+import { Stream } from "../testing/stream.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 
 const DELAY_MS = 60_000;
@@ -11,11 +12,11 @@ test("clients do not wait for the leader's disk, another node takes over, and a 
   const cluster = await Cluster.start({ folder: await temporaryFolder(), nodes: 3, patient: true, env: SLOWABLE_DISK });
   onTestFinished(() => cluster.end());
   const leader = await cluster.leader();
+  const stream = await Stream.open(leader.address);
   delayCommits(leader.pid, DELAY_MS);
   onTestFinished(() => delayCommits(leader.pid, 0));
-  // Together, because the leader hands over soon.
-  const puts = Array.from({ length: WRITES }, (_, at) => rest(leader.address, "PUT", kv("t", `${at}`), { body: { value: at } }));
-  for (const { status } of await Promise.all(puts)) expect(status).toBe(200);
+  // At once and on an open connection, because the leader rejects writes while it hands over.
+  await Promise.all(Array.from({ length: WRITES }, (_, at) => stream.result("kv/set", { namespace: "t", key: `${at}`, value: at })));
   // Not even one commit has ended on the leader.
   const status = await statusOf(leader);
   const own = status?.members.find(({ nodeId }) => nodeId === status.nodeId);
