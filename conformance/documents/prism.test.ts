@@ -12,7 +12,7 @@ import { GENERATED } from "./testing/commands.ts";
 import { KEY, startGateway, startNode, startPrism } from "./testing/processes.ts";
 import { RestClient } from "./testing/rest-client.ts";
 
-/** Requests for answers that the examples do not lead to. */
+/** Requests for answers that the examples do not lead to. Their values replace those of a request that succeeds. */
 const VARIANTS: [status: number, key: string, values: RequestValues][] = [
   [200, "Audit.list", { query: { diff: "true" } }],
   [200, "Sessions.export", { query: { format: "markdown" } }],

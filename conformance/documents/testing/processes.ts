@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,10 +15,7 @@ export const KEY = "dev";
 /** Starts a gateway and a Concordance node. Both are killed when the test ends. @returns their addresses */
 export async function startGateway(): Promise<{ gateway: string; concordance: string }> {
   const concordance = await startNode("n1", ["--bootstrap"]);
-  const agents = join(await temporaryFolder(), "agents.json");
-  // A budget needs an agent with a price.
-  await writeFile(agents, JSON.stringify({ priced: { runtime: "demo", script: "echo", pricing: { reserve: "1" } } }));
-  const env = { PORT: "0", DATA_DIR: await temporaryFolder(), LOG_LEVEL: "error", CONCORDANCE_URL: concordance, AGENTS_FILE: agents };
+  const env = { PORT: "0", DATA_DIR: await temporaryFolder(), LOG_LEVEL: "error", CONCORDANCE_URL: concordance };
   const gateway = await started([join(ROOT, "server/main.ts")], env, /listens on (http:\/\/[^\s"]+)/);
   return { gateway, concordance };
 }

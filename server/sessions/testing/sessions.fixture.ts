@@ -19,6 +19,7 @@ export async function startTurn(tenant: TestTenant, fields: Record<string, unkno
   // Skip the turns that other requests have started.
   while (turn.input.text !== text) turn = await tenant.agents.next();
   tenant.agents.context?.settingsChanged(scriptedSettings());
+  await client.next("settings.updated");
   const workspace = join(tenant.gateway.dataDir, "sessions", sessionId, "workspace");
   const end = async () => {
     turn.complete();

@@ -2,10 +2,10 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
-import { modelValidator } from "../../../spec/test/reference-validators.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { documentedAnswer } from "../../test/endpoints/answer.ts";
 import { ENDPOINTS, endpointNamed, exampleRequest, FIXTURES, urlOf } from "../../test/endpoints/endpoints.ts";
+import type { RequestValues } from "../../test/endpoints/fixture.ts";
 import { shareTenants } from "../../test/endpoints/share-tenants.ts";
 import { TestTenant } from "../../test/endpoints/test-tenant.ts";
 import { ConcordanceCluster } from "../../test/fixtures/concordance-process.ts";
@@ -100,40 +100,36 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
   expect(diskState(gateway.dataDir)).toEqual(before);
 });
 
-test("every state that refuses something is 409 or 404 with its code, as on the socket", async () => {
+test("every state that rejects a request gives its documented code, as on the socket", async () => {
   const tenant = await tenantFor();
-  const { gateway, token } = tenant;
   const { path: asking, body: answer } = await tenant.prepare(endpointNamed("Sessions.answer"));
-  const [sessionId = "", { requestId }] = [asking["sessionId"], answer as { requestId: string }];
-  const { sessionId: written = "" } = (await tenant.prepare(endpointNamed("SessionFiles.content"))).path;
-  const client = await gateway.connect(token);
-  const resting = await client.createSession();
-  const archived = await client.createSession();
-  await client.request({ type: "archive_session", sessionId: archived }, "session_archived");
-  const refusals: [string, string, string, unknown, number, string][] = [
-    ["POST", resting, "/stop", undefined, 409, "NO_ACTIVE_TURN"],
-    ["POST", resting, "/steer", { content: "left" }, 409, "NO_ACTIVE_TURN"],
-    ["POST", resting, "/answers", { requestId: "none", dismissed: true }, 404, "QUESTION_NOT_FOUND"],
-    ["POST", sessionId, "/turns", { text: "go" }, 409, "TURN_IN_PROGRESS"],
-    ["POST", sessionId, "/archive", undefined, 409, "TURN_IN_PROGRESS"],
-    ["POST", archived, "/turns", { text: "go" }, 409, "SESSION_ARCHIVED"],
-    ["POST", resting, "/turns", { text: "go", attachments: [{ name: "a", mimeType: "b", fileId: randomUUID() }] }, 404, "FILE_NOT_FOUND"],
-    ["POST", sessionId, "/answers", { requestId, optionId: "no" }, 400, "INVALID_MESSAGE"],
-    ["GET", written, "/files/content?path=nothing", undefined, 404, "FILE_NOT_FOUND"],
-    ["GET", written, "/files/content?path=..%2Fx", undefined, 400, "PATH_OUTSIDE_WORKSPACE"],
-    ["GET", written, "/files/at/9?path=notes.txt", undefined, 404, "ITERATION_NOT_FOUND"],
+  const { path: written, query: file = {} } = await tenant.prepare(endpointNamed("SessionFiles.content"));
+  const { path: resting } = await tenant.prepare(endpointNamed("Sessions.read"));
+  const archived = { sessionId: (await tenant.call("Sessions.archive")).id };
+  const headers = { "idempotency-key": "used" };
+  await tenant.call("Projects.create", { headers });
+  const rejections: [key: string, values: RequestValues, status: number, code: string][] = [
+    ["Sessions.create", { body: { agentType: "nobody" } }, 404, "AGENT_NOT_FOUND"],
+    ["Sessions.stop", { path: resting }, 409, "NO_ACTIVE_TURN"],
+    ["Sessions.steer", { path: resting }, 409, "NO_ACTIVE_TURN"],
+    ["Sessions.answer", { path: resting, body: { requestId: "none", dismissed: true } }, 404, "QUESTION_NOT_FOUND"],
+    ["Sessions.answer", { path: asking, body: { ...answer, optionId: "no" } }, 400, "INVALID_MESSAGE"],
+    ["Sessions.archive", { path: asking }, 409, "TURN_IN_PROGRESS"],
+    ["Sessions.runTurn", { path: asking }, 409, "TURN_IN_PROGRESS"],
+    ["Sessions.runTurn", { path: archived }, 409, "SESSION_ARCHIVED"],
+    ["Sessions.runTurn", { path: resting, body: { attachments: [{ fileId: randomUUID() }] } }, 404, "FILE_NOT_FOUND"],
+    ["SessionQueue.withdraw", { path: written }, 409, "TURN_NOT_QUEUED"],
+    ["SessionFiles.content", { path: written, query: { path: "nothing" } }, 404, "FILE_NOT_FOUND"],
+    ["SessionFiles.content", { path: written, query: { path: "../x" } }, 400, "PATH_OUTSIDE_WORKSPACE"],
+    ["SessionFiles.at", { path: { ...written, iteration: "9" }, query: file }, 404, "ITERATION_NOT_FOUND"],
+    ["SessionFiles.kept", { path: { ...written, hash: "0".repeat(64) } }, 404, "FILE_NOT_FOUND"],
+    ["Projects.create", { headers, body: { name: "Another" } }, 409, "CONFLICT"],
+    ["Roles.delete", { path: { name: "owner" } }, 409, "CONFLICT"],
+    // The shared gateway has no accounts.
+    ["SignInProviders.write", { path: { name: "acme" } }, 409, "CONFLICT"],
   ];
-  for (const [method, id, path, body, status, code] of refusals) {
-    const response = await gateway.request(method, `/api/v1/sessions/${id}${path}`, {
-      token,
-      ...(body === undefined ? {} : { body }),
-    });
-    const problem = (await response.json()) as object;
-    expect(problem, path).toMatchObject({ status, code, type: "about:blank" });
-    expect(response.status).toBe(status);
-    expect(response.headers.get("content-type")).toContain("application/problem+json");
-    expect(modelValidator("ProblemDetails")(problem)).toBe(true);
+  for (const [key, values, status, code] of rejections) {
+    const { body } = await tenant.send(await tenant.prepare(endpointNamed(key), values));
+    expect(body, key).toMatchObject({ status, code, type: "about:blank" });
   }
-  const unknown = await gateway.request("POST", "/api/v1/sessions", { token, body: { agentType: "nobody" } });
-  expect(await unknown.json()).toMatchObject({ status: 404, code: "AGENT_NOT_FOUND" });
 });
