@@ -33,10 +33,11 @@ const tenantFor = shareTenants();
 const queryOf = ({ parameters }: Endpoint) => parameters.filter((parameter) => parameter.in === "query");
 const routeOf = ({ key }: Endpoint) => ROUTES.find(({ operation }) => operation === key) ?? expect.fail(`${key} has no route.`);
 
-/** Returns the code, without comments, of the folders whose files name the generated type of an input. */
+/** Returns the code, without comments, of the folders whose files name the generated type of an input, and that of paging. */
 function sourceAround(type: string): string {
   const folders = SOURCES.filter(({ code }) => code.includes(type)).map(({ path }) => `${dirname(path)}/`);
-  return SOURCES.flatMap(({ path, code }) => (folders.some((folder) => path.startsWith(folder)) ? [code] : [])).join();
+  const isIncluded = (path: string) => path.endsWith("core/request/paging.ts") || folders.some((folder) => path.startsWith(folder));
+  return SOURCES.flatMap(({ path, code }) => (isIncluded(path) ? [code] : [])).join();
 }
 
 /** Changes the input of a handler until the test ends. */
