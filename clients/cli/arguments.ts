@@ -18,6 +18,10 @@ export interface Option {
   readonly choices?: readonly string[];
   /** Whether the value is the ID of a session. */
   readonly isSession?: boolean;
+  /** Whether the value is a positive integer. */
+  readonly isCount?: boolean;
+  /** Environment variable that the option sets for the command's program. */
+  readonly variable?: string;
 }
 
 /** Options by their names without dashes. */

@@ -1,11 +1,10 @@
 import { DiminuendoClient, type Identity, type JoinedSession } from "../typescript/src/index.ts";
 import { checkUrl, UsageError } from "./arguments.ts";
-import { restClient } from "./commands/rest-client.ts";
+import { clientsOf } from "./clients.ts";
 import { connect } from "./connection.ts";
 import { Conversation } from "./conversation.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { failureOf } from "./failure.ts";
-import { helpHint, helpOf } from "./help.ts";
 import { heading } from "./listings.ts";
 import { connectionOf } from "./logins.ts";
 import { type ChatOptions, readOptions } from "./options.ts";
@@ -21,7 +20,7 @@ process.exitCode = await main();
 
 /** Runs a conversation with an agent in the terminal. Returns the exit code. */
 async function main(): Promise<number> {
-  const options = optionsOrUsage();
+  const options = await optionsOrUsage();
   if (typeof options === "number") return options;
   let client: DiminuendoClient | undefined;
   try {
@@ -40,14 +39,16 @@ async function main(): Promise<number> {
   }
 }
 
-function optionsOrUsage(): ChatOptions | number {
+async function optionsOrUsage(): Promise<ChatOptions | number> {
   try {
     const options = readOptions(process.argv.slice(2), process.env);
     if (options !== null) return options;
+    const { helpOf } = await import("./help.ts");
     process.stdout.write(helpOf("chat", process.stdout.columns));
     return 0;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
+    const { helpHint } = await import("./help.ts");
     process.stderr.write(`${error.message}\n${helpHint("chat")}`);
     return EXIT_USAGE;
   }
@@ -57,7 +58,7 @@ async function enter(client: DiminuendoClient, options: ChatOptions): Promise<Jo
   const { sessionId, agentType, name, repository } = options;
   if (sessionId !== null) return client.join(sessionId);
   const { session } = await client.createSession({
-    agentType: agentType ?? (await defaultAgent(restClient({ gateway: options }))),
+    agentType: agentType ?? (await defaultAgent(clientsOf(options).rest)),
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
   });

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { UsageError } from "./arguments.ts";
-import { CommandLine } from "./command-line.ts";
+import { checkUrl, UsageError } from "./arguments.ts";
+import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { helpHint, helpOf, helpOfAll } from "./help.ts";
 
@@ -11,16 +11,27 @@ const ID = "126cc517-ba80-4473-b59d-b0de11420f13";
 function read(name: string, ...args: string[]): CommandLine | null {
   const command = COMMANDS.find((candidate) => candidate.name === name);
   if (command === undefined) throw new Error(`There is no ${name}.`);
-  return CommandLine.read(command, args, { DIMINUENDO_URL: "http://e", DIMINUENDO_TOKEN: "e" });
+  return readCommandLine(command, args);
 }
 
-test("a line has its arguments, options and gateway", () => {
-  const line = read("files get", ID, "a b.txt", "--version=3", "-o", "copy", "--url", "http://h");
-  expect([line?.argument(0), line?.argument(1), line?.argument(2)]).toEqual([ID, "a b.txt", ""]);
-  expect([line?.count("version"), line?.text("output"), line?.has("json")]).toEqual([3, "copy", false]);
-  expect(line?.gateway).toEqual({ url: "http://h", token: "e" });
-  expect(read("run", "-")?.argument(0)).toBe("-");
-  expect(read("run", "--", "--not-an-option")?.argument(0)).toBe("--not-an-option");
+test("a line has its arguments and options, with the declared types", () => {
+  expect(read("files get", ID, "a b.txt", "--version=3", "-o", "copy", "--url", "http://h")).toEqual({
+    args: [ID, "a b.txt"],
+    options: { version: 3, output: "copy", json: false, url: "http://h", token: undefined, help: false },
+  });
+  expect(read("run")).toMatchObject({ args: [""], options: { attach: [] } });
+  expect(read("run", "-", "--attach=a", "--attach=b")).toMatchObject({ args: ["-"], options: { attach: ["a", "b"] } });
+  expect(read("run", "--", "--not-an-option")?.args).toEqual(["--not-an-option"]);
+  expect(read("search", "two", "words")?.args).toEqual(["two", "words"]);
+});
+
+test("listing the commands does not load the SDK's clients", () => {
+  const program = `
+    require("node:module").registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
+    import(${JSON.stringify(new URL("./commands.ts", import.meta.url))});`;
+  const loaded = execFileSync(process.execPath, ["-e", program], { encoding: "utf8" });
+  expect(loaded).toContain("commands/webhooks.ts");
+  expect(loaded).not.toContain("typescript/src/index.ts");
 });
 
 test.each([
@@ -38,11 +49,11 @@ test.each([
 });
 
 test.each(["nowhere", "ftp://example.com"])("%s is no address of a gateway", (url) => {
-  expect(() => read("sessions list", "--url", url)?.gateway).toThrow("Invalid URL of the gateway");
+  expect(() => checkUrl(url)).toThrow("Invalid URL of the gateway");
 });
 
 test.each(["0", "-1", "1.5", "many", "9007199254740993"])("%s is no count", (value) => {
-  expect(() => read("sessions list", `--limit=${value}`)?.count("limit")).toThrow("--limit must be a positive integer.");
+  expect(() => read("sessions list", `--limit=${value}`)).toThrow("--limit must be a positive integer.");
 });
 
 test("help lists every command, and every option of each", () => {

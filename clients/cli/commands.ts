@@ -1,36 +1,48 @@
-import { BACKGROUND_COMMANDS } from "./definitions/background-commands.ts";
-import type { Command } from "./definitions/command.ts";
-import { EVERYDAY_COMMANDS } from "./definitions/everyday-commands.ts";
-import { GATEWAYS_COMMANDS } from "./definitions/gateways-commands.ts";
-import { OPERATIONS_COMMANDS } from "./definitions/operations-commands.ts";
-import { PEOPLE_COMMANDS } from "./definitions/people-commands.ts";
-import { REPORTS_COMMANDS } from "./definitions/reports-commands.ts";
-import { RESOURCES_COMMANDS } from "./definitions/resources-commands.ts";
-import { ROOMS_COMMANDS } from "./definitions/rooms-commands.ts";
-import { SESSIONS_COMMANDS } from "./definitions/sessions-commands.ts";
-import { TENANTS_COMMANDS } from "./definitions/tenants-commands.ts";
-import { TRANSFER_COMMANDS } from "./definitions/transfer-commands.ts";
-import { UPLOADS_COMMANDS } from "./definitions/uploads-commands.ts";
+import type { Command } from "./command.ts";
 
-/** All commands, for parsing, help and completion. `commands/main.ts` and `diminuendo.js` run them. */
-export const COMMANDS: readonly Command[] = [
-  ...EVERYDAY_COMMANDS,
-  ...SESSIONS_COMMANDS,
-  ...UPLOADS_COMMANDS,
-  ...PEOPLE_COMMANDS,
-  ...RESOURCES_COMMANDS,
-  ...TRANSFER_COMMANDS,
-  ...BACKGROUND_COMMANDS,
-  ...ROOMS_COMMANDS,
-  ...REPORTS_COMMANDS,
-  ...TENANTS_COMMANDS,
-  ...GATEWAYS_COMMANDS,
-  ...OPERATIONS_COMMANDS,
-];
+/** One file for each resource, in the order of the help. Every command loads all of them, so they import only types from the SDK's index. */
+const FILES = await Promise.all([
+  import("./commands/start.ts"),
+  import("./commands/chat.ts"),
+  import("./commands/run.ts"),
+  import("./commands/login.ts"),
+  import("./commands/search.ts"),
+  import("./commands/agents.ts"),
+  import("./commands/sessions.ts"),
+  import("./commands/projects.ts"),
+  import("./commands/files.ts"),
+  import("./commands/uploads.ts"),
+  import("./commands/config.ts"),
+  import("./commands/members.ts"),
+  import("./commands/invitations.ts"),
+  import("./commands/roles.ts"),
+  import("./commands/sign-in-providers.ts"),
+  import("./commands/credentials.ts"),
+  import("./commands/integrations.ts"),
+  import("./commands/skills.ts"),
+  import("./commands/keys.ts"),
+  import("./commands/transfer.ts"),
+  import("./commands/automations.ts"),
+  import("./commands/webhooks.ts"),
+  import("./commands/jobs.ts"),
+  import("./commands/rooms.ts"),
+  import("./commands/room-events.ts"),
+  import("./commands/inbox.ts"),
+  import("./commands/notifications.ts"),
+  import("./commands/usage.ts"),
+  import("./commands/billing.ts"),
+  import("./commands/budget.ts"),
+  import("./commands/audit.ts"),
+  import("./commands/tenants.ts"),
+  import("./commands/flags.ts"),
+  import("./commands/gateways.ts"),
+  import("./commands/cluster.ts"),
+  import("./commands/host.ts"),
+  import("./commands/operator.ts"),
+  import("./commands/acp.ts"),
+  import("./commands/concordance.ts"),
+  import("./commands/completion.ts"),
+]);
 
-/** Prefixes that several commands share, for example `sessions` and `operator domains`. */
-export const GROUPS: readonly string[] = [
-  ...new Set(
-    COMMANDS.flatMap(({ name }) => name.split(" ").flatMap((_, index, words) => (index === 0 ? [] : words.slice(0, index).join(" ")))),
-  ),
-];
+/** All commands, for running, help, completion and the manual. */
+export const COMMANDS: readonly Command[] = FILES.flatMap((file) => file.COMMANDS);

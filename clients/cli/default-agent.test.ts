@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ScriptedHttpGateway } from "../testing/scripted-http-gateway.ts";
-import { restClient } from "./commands/rest-client.ts";
+import { clientsOf } from "./clients.ts";
 import { defaultAgent } from "./default-agent.ts";
 
 test.each([
@@ -15,7 +15,7 @@ test.each([
   ["that of earlier gateways, which name none", [{ agentType: "assistant" }, { agentType: "coding-agent" }], "coding-agent"],
 ])("the default agent is %s", async (_name, items, agentType) => {
   const gateway = await ScriptedHttpGateway.start();
-  const found = defaultAgent(restClient({ gateway: { url: `${gateway.url.replace("http", "ws")}/ws`, token: "t" } }));
+  const found = defaultAgent(clientsOf({ url: `${gateway.url.replace("http", "ws")}/ws`, token: "t" }).rest);
   const request = await gateway.next();
   expect(request.url).toMatch(/^\/api\/v1\/agents\b/);
   request.answer(200, { items, nextCursor: null });

@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
  * can report them, or switch to the Node.js that `npm ci` has installed in a checkout.
  */
 
-/** Programs that parse their own arguments. All other commands are in `clients/cli/commands/main`. */
+/** Programs that parse their own arguments. All other commands are in `clients/cli/main`. */
 const PROGRAMS = new Map([
   ["chat", "clients/cli/chat"],
   ["acp", "clients/cli/acp/main"],
@@ -36,7 +36,7 @@ else if (PROGRAMS.has(name)) await run(PROGRAMS.get(name), args);
 else await runCommand();
 
 async function runCommand() {
-  const { next } = await run("clients/cli/commands/main", words);
+  const { next } = await run("clients/cli/main", words);
   if (next !== null) await run(next, args);
 }
 

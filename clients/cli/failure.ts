@@ -1,4 +1,4 @@
-import { ClosedError, ConnectionLostError, GatewayError } from "../typescript/src/index.ts";
+import { ClosedError, ConnectionLostError, GatewayError } from "../typescript/src/shared/errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { LoginEndedError } from "./logins.ts";
 import { harmless } from "./style.ts";
@@ -6,11 +6,6 @@ import { harmless } from "./style.ts";
 /** The gateway cannot be reached. The message says what to do. */
 export class UnreachableError extends Error {
   override readonly name = "UnreachableError";
-}
-
-/** A command cannot do what it was asked for. The message says why, and what to do. */
-export class CommandError extends Error {
-  override readonly name = "CommandError";
 }
 
 interface Gateway {

@@ -1,5 +1,5 @@
+import type { Command } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
-import type { Command } from "./definitions/command.ts";
 import { EXIT_MEANINGS } from "./exit-codes.ts";
 
 /** Columns that a description has at least. In narrower terminals, it begins below its subject. */

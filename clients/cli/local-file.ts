@@ -5,7 +5,7 @@ import { basename, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "../typescript/src/index.ts";
 import { sizeText } from "../typescript/src/view/size-text.ts";
-import { CommandError } from "./failure.ts";
+import { CommandError } from "./command.ts";
 import { oneLine } from "./style.ts";
 
 const NAME_LENGTH = 40;

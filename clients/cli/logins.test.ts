@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedHttpGateway } from "../testing/scripted-http-gateway.ts";
-import type { CommandLine } from "./command-line.ts";
 import { logout } from "./commands/login.ts";
 import { type Login, LoginFile, renew } from "./logins.ts";
 
@@ -51,7 +50,7 @@ test("logout keeps the login unless the gateway has ended its session", async ()
   const file = new LoginFile(process.env);
   file.set(gateway.url, OLD);
   for (const status of [502, 302, 200]) {
-    const failed = expect(logout({ gateway } as unknown as CommandLine)).rejects.toThrow();
+    const failed = expect(logout(gateway.url)).rejects.toThrow();
     (await gateway.next()).answer(status, undefined);
     await failed;
   }

@@ -1,6 +1,6 @@
 import type { RepositoryReference } from "../typescript/src/index.ts";
 import { gatewayOf, parseArguments, UsageError } from "./arguments.ts";
-import { CHAT_OPTIONS } from "./definitions/shared-options.ts";
+import { CHAT_OPTIONS } from "./commands/chat.ts";
 import { readRepository } from "./repository.ts";
 
 /** Options of the terminal client. */

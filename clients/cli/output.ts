@@ -1,8 +1,51 @@
+import { once } from "node:events";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { coloured, harmless, plain, type Style } from "./style.ts";
+
+/** Outcome of a command: `json` for programs, the texts for people. */
+export interface Result {
+  /** Standard output with `--json`. */
+  readonly json?: unknown;
+  /** Standard output without `--json`. */
+  readonly text?: string;
+  /** Standard error without `--json`, before the text. */
+  readonly note?: string;
+  /** Standard error without `--json`, after the text. */
+  readonly footer?: string;
+  /** Standard error in both cases, at the end. */
+  readonly warning?: string;
+  /** Default: `EXIT.done`. */
+  readonly exitCode?: ExitCode;
+}
+
+/** Prints the outcome of a command. */
+export function printResult({ json, text, note, footer, warning }: Result, isJson: boolean): void {
+  if (!isJson) {
+    if (note !== undefined) process.stderr.write(`${note}\n`);
+    if (text !== undefined) print(text);
+    if (footer !== undefined) process.stderr.write(`${footer}\n`);
+  } else if (json !== undefined) printJson(json);
+  if (warning !== undefined) process.stderr.write(`${warning}\n`);
+}
+
+/** Returns the result of a command that lists items in a table. @param none note in place of an empty table */
+export function listing<Item>(
+  items: readonly Item[],
+  headings: readonly string[],
+  rowOf: (item: Item) => readonly string[],
+  none?: string,
+): Result {
+  if (items.length === 0 && none !== undefined) return { json: items, note: none };
+  return { json: items, text: columns([headings, ...items.map(rowOf)], process.stdout.columns) };
+}
+
+/** Prints an item of a stream as a line, by default of JSON. Waits for a slow reader, as there may be many. */
+export async function printEach<Item>(item: Item, format: (item: Item) => string = JSON.stringify): Promise<void> {
+  if (!process.stdout.write(`${format(item)}\n`)) await once(process.stdout, "drain");
+}
 
 /** Prints a value as JSON. */
 export function printJson(value: unknown): void {
@@ -38,7 +81,7 @@ export async function printBody(response: Response): Promise<void> {
 
 /** Formats rows in columns. The last column is not padded. Pure. @param width columns of the terminal, which limit each line */
 export function columns(rows: readonly (readonly string[])[], width = Number.POSITIVE_INFINITY): string {
-  const widths = (rows[0] ?? []).map((_, index) => Math.max(...rows.map((row) => (row[index] ?? "").length)));
+  const widths = (rows[0] ?? []).map((_, index) => rows.reduce((widest, row) => Math.max(widest, row[index]?.length ?? 0), 0));
   return rows
     .map((row) => row.map((cell, index) => (index === row.length - 1 ? cell : cell.padEnd(widths[index] ?? 0))).join("  "))
     .map((line) => (line.length <= width ? line : `${line.slice(0, width - 1)}…`))

@@ -1,5 +1,5 @@
 import { gatewayOf, parseArguments, UsageError } from "../arguments.ts";
-import { ACP_OPTIONS } from "../definitions/shared-options.ts";
+import { ACP_OPTIONS } from "../commands/acp.ts";
 
 /** Options of the bridge. */
 export interface BridgeSettings {

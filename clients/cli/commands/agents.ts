@@ -1,36 +1,43 @@
-import type { Agent, AgentCheck } from "../../typescript/src/index.ts";
+import type { AgentCheck } from "../../typescript/src/index.ts";
 import { agentList } from "../agent-list.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { print, printJson } from "../output.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { EXIT } from "../exit-codes.ts";
+import { print } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const MESSAGE_LENGTH = 500;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const agents = await readAgents(line);
-  if (line.has("json")) printJson(agents);
-  else print(agentList(agents, process.stdout.columns));
-  return EXIT.done;
-}
-
-/** Tests one agent, or all of them one after the other. Fails if one cannot be used. */
-export async function check(line: CommandLine): Promise<ExitCode> {
-  const wanted = line.argument(0);
-  const agentTypes = wanted === "" ? (await readAgents(line)).map(({ agentType }) => agentType) : [wanted];
-  const checks: (AgentCheck & { agentType: string })[] = [];
-  for (const agentType of agentTypes) {
-    const { body } = await restClient(line).agents.check({ agentType });
-    checks.push({ agentType, ...body });
-    if (!line.has("json")) print(`${agentType}: ${body.ready ? "ready" : oneLine(body.message ?? "not ready", MESSAGE_LENGTH)}`);
-  }
-  if (line.has("json")) printJson(checks);
-  return checks.every(({ ready }) => ready) ? EXIT.done : EXIT.failed;
-}
-
-async function readAgents(line: CommandLine): Promise<Agent[]> {
-  const agents: Agent[] = [];
-  for await (const agent of restClient(line).agents.list()) agents.push(agent);
-  return agents;
-}
+export const COMMANDS = [
+  command({
+    name: "agents check",
+    about: "test whether agents can be used",
+    details: "Starts the program of an agent, or sends a short request to its model. Without AGENT it tests all of them.",
+    example: "diminuendo agents check claude",
+    arguments: [{ name: "AGENT", isOptional: true }],
+    options: COMMON,
+    /** Tests one agent, or all of them one after the other. Fails if one cannot be used. */
+    async run({ args: [wanted], options, rest }) {
+      const agentTypes = wanted === "" ? (await collect(rest.agents.list())).map(({ agentType }) => agentType) : [wanted];
+      const checks: (AgentCheck & { agentType: string })[] = [];
+      for (const agentType of agentTypes) {
+        const { body } = await rest.agents.check({ agentType });
+        checks.push({ agentType, ...body });
+        if (!options.json) print(`${agentType}: ${body.ready ? "ready" : oneLine(body.message ?? "not ready", MESSAGE_LENGTH)}`);
+      }
+      return { json: checks, exitCode: checks.every(({ ready }) => ready) ? EXIT.done : EXIT.failed };
+    },
+  }),
+  command({
+    name: "agents",
+    about: "list the agents of the gateway",
+    example: "diminuendo agents",
+    details: "Prices are credits for a turn, and for 1,000 tokens in and out. Below the list is what an agent lacks, for example a key.",
+    options: COMMON,
+    async run({ rest }) {
+      const agents = await collect(rest.agents.list());
+      return { json: agents, text: agentList(agents, process.stdout.columns) };
+    },
+  }),
+];

@@ -1,140 +1,229 @@
-import type { Automation, AutomationPatch, AutomationTrigger, NewAutomation, RecordedRun } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
+import type { Automation, AutomationPatch, AutomationTrigger, NewAutomation, RecordedRun, RestClient } from "../../typescript/src/index.ts";
+import type { Options } from "../arguments.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
 import { readJson } from "../json-file.ts";
-import { columns, print, printJson } from "../output.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
 const TEXT_LENGTH = 80;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: Automation[] = [];
-  for await (const automation of restClient(line).automations.list()) found.push(automation);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No automations. Create one with: diminuendo automations create\n");
-  else print(columns([["ID", "STATE", "NEXT RUN (UTC)", "LAST RUN", "NAME"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
-}
+const CREATE_OPTIONS = {
+  cron: { type: "string", value: "PATTERN", about: "times as a cron pattern with five fields; repeat it for several", multiple: true },
+  "time-zone": { type: "string", value: "ZONE", about: "time zone of the patterns, for example Europe/Vienna (default: your own)" },
+  every: { type: "string", value: "SECONDS", about: "time from one run to the next", isCount: true },
+  event: {
+    type: "string",
+    value: "TYPE",
+    about: "prefix of the types of entries that start a run, for example turn.failed; repeat it for several",
+    multiple: true,
+  },
+  agent: { type: "string", value: "AGENT", about: "agent that does the work (default: that of the project, or of the gateway)" },
+  project: { type: "string", value: "ID", about: "project of the sessions" },
+  ...COMMON,
+} as const satisfies Options;
 
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const [agentType, projectId] = [line.text("agent"), line.text("project")];
-  const { body } = await restClient(line).automations.create({
-    body: {
-      name: line.argument(0),
-      prompt: line.argument(1),
-      triggers: triggersOf(line),
-      ...(agentType === undefined ? {} : { agentType }),
-      ...(projectId === undefined ? {} : { projectId }),
+const DECISION_OPTIONS = {
+  comment: { type: "string", value: "TEXT", about: "reason, which later steps can use" },
+  ...COMMON,
+} as const satisfies Options;
+
+export const COMMANDS = [
+  command({
+    name: "automations list",
+    about: "list the automations of the tenant",
+    example: "diminuendo automations list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.automations.list());
+      return listing(
+        found,
+        ["ID", "STATE", "NEXT RUN (UTC)", "LAST RUN", "NAME"],
+        rowOf,
+        "No automations. Create one with: diminuendo automations create",
+      );
     },
-  });
-  return printDefined(line, body, "Created");
+  }),
+  command({
+    name: "automations create",
+    about: "let an agent work by a schedule, at events or on request, and print the ID of the automation",
+    example: 'diminuendo automations create "Morning report" "Summarize the open issues." --cron "0 9 * * MON-FRI"',
+    arguments: [{ name: "NAME" }, { name: "PROMPT" }],
+    options: CREATE_OPTIONS,
+    async run({ args: [name, prompt], options, rest }) {
+      const { agent: agentType, project: projectId } = options;
+      const { body } = await rest.automations.create({
+        body: {
+          name,
+          prompt,
+          triggers: triggersOf(options),
+          ...(agentType === undefined ? {} : { agentType }),
+          ...(projectId === undefined ? {} : { projectId }),
+        },
+      });
+      return defined(body, "Created");
+    },
+  }),
+  command({
+    name: "automations define",
+    about: "create or change an automation by a JSON file, with everything that the REST API knows",
+    example: "diminuendo automations define release.json",
+    details: "The file has the fields of a new automation, for example steps and webhook triggers. With --id it has those to change.",
+    arguments: [{ name: "FILE" }],
+    options: { id: { type: "string", value: "ID", about: "automation to change (default: create one)" }, ...COMMON },
+    /** Creates or changes an automation by a file. The gateway checks its fields. */
+    async run({ args: [file], options, rest }) {
+      const { automations } = rest;
+      const definition = readJson(file);
+      const automationId = options.id;
+      if (automationId === undefined) return defined((await automations.create({ body: definition as NewAutomation })).body, "Created");
+      return defined((await automations.update({ automationId, body: definition as AutomationPatch })).body, "Changed");
+    },
+  }),
+  command({
+    name: "automations show",
+    about: "print an automation as JSON",
+    example: "diminuendo automations show $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [automationId], rest }) {
+      const { body } = await rest.automations.read({ automationId });
+      return { json: body, text: JSON.stringify(body, null, 2) };
+    },
+  }),
+  command({
+    name: "automations approve",
+    about: "approve a step that waits for a decision",
+    example: "diminuendo automations approve $ID release",
+    arguments: [{ name: "RUN" }, { name: "STEP" }],
+    options: DECISION_OPTIONS,
+    run({ args: [runId, step], options, rest }) {
+      return decide(rest, { runId, step }, true, options.comment);
+    },
+  }),
+  command({
+    name: "automations reject",
+    about: "reject a step that waits for a decision, which cancels the run",
+    example: 'diminuendo automations reject $ID release --comment "Not on Fridays"',
+    arguments: [{ name: "RUN" }, { name: "STEP" }],
+    options: DECISION_OPTIONS,
+    run({ args: [runId, step], options, rest }) {
+      return decide(rest, { runId, step }, false, options.comment);
+    },
+  }),
+  command({
+    name: "automations run",
+    about: "start a run now, and print its ID",
+    example: "diminuendo automations run $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [automationId], rest }) {
+      const { body } = await rest.automations.run({ automationId });
+      return {
+        json: body,
+        note: body.status === "skipped" ? "Skipped the run, because an earlier one has not ended." : "Started a run.",
+        text: body.id,
+      };
+    },
+  }),
+  command({
+    name: "automations runs",
+    about: "list the runs of an automation, newest first",
+    example: "diminuendo automations runs $ID",
+    arguments: [{ name: "ID" }],
+    options: { limit: { type: "string", value: "COUNT", about: "maximum number of runs (default: 20)", isCount: true }, ...COMMON },
+    async run({ args: [automationId], options, rest }) {
+      const { limit = DEFAULT_LIMIT } = options;
+      const found = await collect(rest.automations.runs({ automationId, limit: Math.min(limit, MAX_PAGE) }), limit);
+      return listing(found, ["ID", "STATUS", "CAUSE", "PLANNED (UTC)", "SESSION", "RESULT"], runRow, "No runs.");
+    },
+  }),
+  command({
+    name: "automations next",
+    about: "print the times of the next runs",
+    example: "diminuendo automations next $ID --count 3",
+    arguments: [{ name: "ID" }],
+    options: { count: { type: "string", value: "COUNT", about: "number of times (default: 10)", isCount: true }, ...COMMON },
+    async run({ args: [automationId], options, rest }) {
+      const { count } = options;
+      const { body } = await rest.automations.next({ automationId, ...(count === undefined ? {} : { count }) });
+      if (body.items.length === 0) return { json: body.items, note: "No run is planned." };
+      return { json: body.items, text: body.items.join("\n") };
+    },
+  }),
+  command({
+    name: "automations cancel",
+    about: "cancel a run, and stop its agent",
+    example: "diminuendo automations cancel $ID",
+    arguments: [{ name: "RUN" }],
+    options: COMMON,
+    async run({ args: [runId], rest }) {
+      const { body } = await rest.automationRuns.cancel({ runId });
+      return { json: body, note: "Cancelled the run." };
+    },
+  }),
+  command({
+    name: "automations pause",
+    about: "let nothing but a request start an automation",
+    example: "diminuendo automations pause $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [automationId], rest }) {
+      const { body } = await rest.automations.pause({ automationId });
+      return { json: body, note: "Paused the automation." };
+    },
+  }),
+  command({
+    name: "automations resume",
+    about: "let the triggers of an automation start runs again",
+    example: "diminuendo automations resume $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [automationId], rest }) {
+      const { body } = await rest.automations.resume({ automationId });
+      return { json: body, note: "Resumed the automation." };
+    },
+  }),
+  command({
+    name: "automations delete",
+    about: "delete an automation with its runs",
+    example: "diminuendo automations delete $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [automationId], rest }) {
+      await rest.automations.delete({ automationId });
+      return { json: { id: automationId, deleted: true }, note: "Deleted the automation." };
+    },
+  }),
+];
+
+async function decide(
+  rest: RestClient,
+  step: { runId: string; step: string },
+  approved: boolean,
+  comment: string | undefined,
+): Promise<Result> {
+  const { body } = await rest.automationRunSteps.decide({ ...step, body: { approved, ...(comment === undefined ? {} : { comment }) } });
+  return { json: body, note: `${approved ? "Approved" : "Rejected"} the step.` };
 }
 
-/** Creates or changes an automation by a file. The gateway checks its fields. */
-export async function define(line: CommandLine): Promise<ExitCode> {
-  const { automations } = restClient(line);
-  const definition = readJson(line.argument(0));
-  const automationId = line.text("id");
-  if (automationId === undefined)
-    return printDefined(line, (await automations.create({ body: definition as NewAutomation })).body, "Created");
-  return printDefined(line, (await automations.update({ automationId, body: definition as AutomationPatch })).body, "Changed");
+/** Reports the ID of an automation, when it runs and where its requests go. */
+function defined(automation: Automation, done: "Created" | "Changed"): Result {
+  const { id, nextRunAt, webhookUrl } = automation;
+  const next = nextRunAt === undefined ? "" : ` It runs next at ${utc(nextRunAt)} UTC.`;
+  const url = webhookUrl === undefined ? "" : ` Requests go to ${webhookUrl}`;
+  return { json: automation, note: `${done} the automation.${next}${url}`, text: id };
 }
 
-export async function show(line: CommandLine): Promise<ExitCode> {
-  printJson((await restClient(line).automations.read({ automationId: line.argument(0) })).body);
-  return EXIT.done;
-}
-
-export async function decide(line: CommandLine, approved: boolean): Promise<ExitCode> {
-  const comment = line.text("comment");
-  const decision = { approved, ...(comment === undefined ? {} : { comment }) };
-  const { body } = await restClient(line).automationRunSteps.decide({ runId: line.argument(0), step: line.argument(1), body: decision });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`${approved ? "Approved" : "Rejected"} the step.\n`);
-  return EXIT.done;
-}
-
-/** Prints the ID of an automation, and tells people when it runs and where its requests go. */
-function printDefined(line: CommandLine, body: Automation, done: "Created" | "Changed"): ExitCode {
-  if (line.has("json")) printJson(body);
-  else {
-    const next = body.nextRunAt === undefined ? "" : ` It runs next at ${utc(body.nextRunAt)} UTC.`;
-    const url = body.webhookUrl === undefined ? "" : ` Requests go to ${body.webhookUrl}`;
-    process.stderr.write(`${done} the automation.${next}${url}\n`);
-    print(body.id);
-  }
-  return EXIT.done;
-}
-
-export async function run(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).automations.run({ automationId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else {
-    process.stderr.write(body.status === "skipped" ? "Skipped the run, because an earlier one has not ended.\n" : "Started a run.\n");
-    print(body.id);
-  }
-  return EXIT.done;
-}
-
-export async function runs(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? DEFAULT_LIMIT;
-  const found: RecordedRun[] = [];
-  for await (const one of restClient(line).automations.runs({ automationId: line.argument(0), limit: Math.min(limit, MAX_PAGE) })) {
-    found.push(one);
-    if (found.length === limit) break;
-  }
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No runs.\n");
-  else print(columns([["ID", "STATUS", "CAUSE", "PLANNED (UTC)", "SESSION", "RESULT"], ...found.map(runRow)], process.stdout.columns));
-  return EXIT.done;
-}
-
-export async function next(line: CommandLine): Promise<ExitCode> {
-  const count = line.count("count");
-  const { body } = await restClient(line).automations.next({ automationId: line.argument(0), ...(count === undefined ? {} : { count }) });
-  if (line.has("json")) printJson(body.items);
-  else if (body.items.length === 0) process.stderr.write("No run is planned.\n");
-  else print(body.items.join("\n"));
-  return EXIT.done;
-}
-
-export async function cancel(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).automationRuns.cancel({ runId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write("Cancelled the run.\n");
-  return EXIT.done;
-}
-
-export async function pause(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).automations.pause({ automationId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write("Paused the automation.\n");
-  return EXIT.done;
-}
-
-export async function resume(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).automations.resume({ automationId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write("Resumed the automation.\n");
-  return EXIT.done;
-}
-
-export async function deleteAutomation(line: CommandLine): Promise<ExitCode> {
-  const automationId = line.argument(0);
-  await restClient(line).automations.delete({ automationId });
-  if (line.has("json")) printJson({ id: automationId, deleted: true });
-  else process.stderr.write("Deleted the automation.\n");
-  return EXIT.done;
-}
-
-function triggersOf(line: CommandLine): AutomationTrigger[] {
-  const timeZone = line.text("time-zone") ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const [seconds, types] = [line.count("every"), line.texts("event")];
+function triggersOf(options: OptionValues<typeof CREATE_OPTIONS>): AutomationTrigger[] {
+  const timeZone = options["time-zone"] ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const { every: seconds, event: types } = options;
   return [
-    ...line.texts("cron").map((cron) => ({ type: "schedule", cron, timeZone }) as const),
+    ...options.cron.map((cron) => ({ type: "schedule", cron, timeZone }) as const),
     ...(seconds === undefined ? [] : [{ type: "interval", seconds } as const]),
     ...(types.length === 0 ? [] : [{ type: "event", types } as const]),
   ];

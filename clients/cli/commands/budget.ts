@@ -1,19 +1,56 @@
 import type { Budget, SpendingLimits } from "../../typescript/src/index.ts";
 import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { command } from "../command.ts";
+import { columns } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const NAME_LENGTH = 60;
 
-export async function budget(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).billing.readBudget();
-  if (line.has("json")) printJson(body);
-  else print(columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body)], process.stdout.columns));
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "billing budget",
+    about: "show the limits of the tenant and its members",
+    example: "diminuendo billing budget",
+    options: COMMON,
+    async run({ rest }) {
+      const { body } = await rest.billing.readBudget();
+      return { json: body, text: columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body)], process.stdout.columns) };
+    },
+  }),
+  command({
+    name: "billing limit",
+    about: "limit the credits that turns spend in a day or month",
+    example: "diminuendo billing limit day 100 --member jonas.brandt",
+    details:
+      "Without CREDITS, removes the limit. A turn that would exceed it fails; a soft limit only notifies. Limits count the turns of agents with a price, also if no credits were granted.",
+    arguments: [
+      { name: "PERIOD", choices: ["day", "month"] },
+      { name: "CREDITS", isOptional: true },
+    ],
+    options: {
+      member: { type: "string", value: "USER", about: "limit of this member (default: that of the whole tenant)" },
+      "each-member": { type: "boolean", about: "default limit for members without an individual one" },
+      soft: { type: "boolean", about: "set the soft limit" },
+      ...COMMON,
+    },
+    async run({ args: [period, credits], options, rest }) {
+      const { member, "each-member": isForEach } = options;
+      if (member !== undefined && isForEach) throw new UsageError("Use either --member or --each-member.");
+      const { billing } = rest;
+      const { body, etag } = await billing.readBudget();
+      const change = (limits: SpendingLimits = {}) => changed(limits, period, options.soft ? "soft" : "hard", credits);
+      const after: Budget =
+        member !== undefined
+          ? { ...body, members: withMember(body.members, member, change(body.members?.[member])) }
+          : isForEach
+            ? { ...body, eachMember: change(body.eachMember) }
+            : { ...body, tenant: change(body.tenant) };
+      const written = await billing.writeBudget({ body: after, ...(etag === null ? {} : { ifMatch: etag }) });
+      return { json: written.body, note: "Changed the budget." };
+    },
+  }),
+];
 
 function rowsOf({ tenant, eachMember, members = {} }: Budget): string[][] {
   const row = (name: string, { day, month }: SpendingLimits = {}) => [
@@ -24,24 +61,6 @@ function rowsOf({ tenant, eachMember, members = {} }: Budget): string[][] {
   return [row("the tenant", tenant), row("each member", eachMember), ...own];
 }
 
-export async function limit(line: CommandLine): Promise<ExitCode> {
-  const [member, isForEach] = [line.text("member"), line.has("each-member")];
-  if (member !== undefined && isForEach) throw new UsageError("Use either --member or --each-member.");
-  const { billing } = restClient(line);
-  const { body, etag } = await billing.readBudget();
-  const change = (limits: SpendingLimits = {}) => changed(limits, line);
-  const after: Budget =
-    member !== undefined
-      ? { ...body, members: withMember(body.members, member, change(body.members?.[member])) }
-      : isForEach
-        ? { ...body, eachMember: change(body.eachMember) }
-        : { ...body, tenant: change(body.tenant) };
-  const written = await billing.writeBudget({ body: after, ...(etag === null ? {} : { ifMatch: etag }) });
-  if (line.has("json")) printJson(written.body);
-  else process.stderr.write("Changed the budget.\n");
-  return EXIT.done;
-}
-
 /** Sets the limits of a member. Removes the entry with its last limit, as an empty one would exempt them from the limits for each member. */
 function withMember(members: Budget["members"] = {}, userId: string, limits: SpendingLimits): Record<string, SpendingLimits> {
   const { [userId]: _before, ...others } = members;
@@ -49,11 +68,8 @@ function withMember(members: Budget["members"] = {}, userId: string, limits: Spe
   return hasLimit ? { ...members, [userId]: limits } : others;
 }
 
-/** Returns the limits with the one that the command line names set or removed. */
-function changed(limits: SpendingLimits, line: CommandLine): SpendingLimits {
-  const period = line.argument(0) as "day" | "month";
-  const kind = line.has("soft") ? "soft" : "hard";
+/** Returns the limits with one of them set, or removed if the amount is empty. */
+function changed(limits: SpendingLimits, period: "day" | "month", kind: "soft" | "hard", amount: string): SpendingLimits {
   const { [kind]: _before, ...others } = limits[period] ?? {};
-  const amount = line.argument(1);
   return { ...limits, [period]: amount === "" ? others : { ...others, [kind]: amount } };
 }

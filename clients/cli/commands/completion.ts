@@ -1,8 +1,5 @@
-import type { Option } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { COMMANDS, GROUPS } from "../commands.ts";
-import type { Command } from "../definitions/command.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
+import { HELP_OPTION } from "../arguments.ts";
+import { type Command, command, groupsOf } from "../command.ts";
 
 /** Words that may follow others on a command line. */
 interface CompletionContext {
@@ -14,20 +11,28 @@ interface CompletionContext {
   readonly choices: readonly (readonly [word: string, about: string])[];
 }
 
-const SCRIPTS: Readonly<Record<string, (places: readonly CompletionContext[]) => string>> = { bash, zsh, fish };
-
-/**
- * Prints the script that completes commands in a shell. It contains all words, so that the shell neither starts a program nor evaluates
- * what is being typed.
- */
-export async function printScript(line: CommandLine): Promise<ExitCode> {
-  process.stdout.write(SCRIPTS[line.argument(0)]?.(places()) ?? "");
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "completion",
+    about: "print a script that completes commands in a shell",
+    example: "source <(diminuendo completion bash)",
+    details: "Load it where the shell starts, for example in ~/.bashrc. docs/guides/command-line.md has the commands for zsh and fish.",
+    arguments: [{ name: "SHELL", choices: ["bash", "zsh", "fish"] }],
+    options: HELP_OPTION,
+    run({ args: [shell], commands }) {
+      // The script contains all words, so that the shell neither starts a program nor evaluates what is being typed.
+      process.stdout.write({ bash, zsh, fish }[shell](commands));
+      return {};
+    },
+  }),
+];
 
 /** Returns all places with something to complete, the most specific first. */
-function places(): CompletionContext[] {
-  return [...COMMANDS.flatMap(placesOf), ...[...GROUPS, ""].map((group) => ({ after: group, option: null, choices: membersOf(group) }))];
+function contextsOf(commands: readonly Command[]): CompletionContext[] {
+  return [
+    ...commands.flatMap(placesOf),
+    ...[...groupsOf(commands), ""].map((group) => ({ after: group, option: null, choices: membersOf(commands, group) })),
+  ];
 }
 
 function placesOf({ name, options, arguments: known = [] }: Command): CompletionContext[] {
@@ -40,9 +45,9 @@ function placesOf({ name, options, arguments: known = [] }: Command): Completion
 }
 
 /** Returns the words that may follow those of a group, or begin a command. */
-function membersOf(group: string): CompletionContext["choices"] {
-  const names = COMMANDS.map(({ name, about }) => [name, about] as const);
-  const groups = GROUPS.map((name) => [name, `commands for ${name}`] as const);
+function membersOf(commands: readonly Command[], group: string): CompletionContext["choices"] {
+  const names = commands.map(({ name, about }) => [name, about] as const);
+  const groups = groupsOf(commands).map((name) => [name, `commands for ${name}`] as const);
   return [...names, ...groups].flatMap(([name, about]) => {
     const words = name.split(" ");
     const last = words.pop() ?? "";
@@ -51,13 +56,15 @@ function membersOf(group: string): CompletionContext["choices"] {
 }
 
 /** Returns the patterns of a `case` that the words before the cursor match. */
-function patternsOf({ after, option }: CompletionContext): string {
+function patternsOf(commands: readonly Command[], { after, option }: CompletionContext): string {
   if (option !== null) return `"${after} "*"${option}"`;
-  return COMMANDS.some(({ name }) => name === after) ? `"${after}"|"${after} "*` : `"${after}"`;
+  return commands.some(({ name }) => name === after) ? `"${after}"|"${after} "*` : `"${after}"`;
 }
 
-function bash(all: readonly CompletionContext[]): string {
-  const cases = all.map((place) => `    ${patternsOf(place)}) choices="${place.choices.map(([word]) => word).join(" ")}" ;;`);
+function bash(commands: readonly Command[]): string {
+  const cases = contextsOf(commands).map(
+    (place) => `    ${patternsOf(commands, place)}) choices="${place.choices.map(([word]) => word).join(" ")}" ;;`,
+  );
   return `_diminuendo() {
   local choices=""
   case "\${COMP_WORDS[*]:1:COMP_CWORD-1}" in
@@ -69,9 +76,11 @@ complete -o default -F _diminuendo diminuendo
 `;
 }
 
-function zsh(all: readonly CompletionContext[]): string {
+function zsh(commands: readonly Command[]): string {
   const entry = ([word, about]: readonly [string, string]) => zshText(about === "" ? word : `${word}:${about}`);
-  const cases = all.map((place) => `    ${patternsOf(place)}) choices=(${place.choices.map(entry).join(" ")}) ;;`);
+  const cases = contextsOf(commands).map(
+    (place) => `    ${patternsOf(commands, place)}) choices=(${place.choices.map(entry).join(" ")}) ;;`,
+  );
   return `#compdef diminuendo
 _diminuendo() {
   local -a choices
@@ -85,8 +94,8 @@ compdef _diminuendo diminuendo
 }
 
 /** fish completes options and their values itself. */
-function fish(all: readonly CompletionContext[]): string {
-  const words = all.flatMap(({ after, option, choices }) =>
+function fish(commands: readonly Command[]): string {
+  const words = contextsOf(commands).flatMap(({ after, option, choices }) =>
     choices
       .filter(([word]) => option === null && !word.startsWith("--"))
       .map(
@@ -94,8 +103,8 @@ function fish(all: readonly CompletionContext[]): string {
           `complete -c diminuendo -n ${fishText(`__diminuendo_after ${fishText(after)}`)} -a ${word} -d ${fishText(about)}`,
       ),
   );
-  const options = COMMANDS.flatMap(({ name, options }) =>
-    Object.entries<Option>(options).map(([option, { type, short, about, choices }]) => {
+  const options = commands.flatMap(({ name, options }) =>
+    Object.entries(options).map(([option, { type, short, about, choices }]) => {
       const condition = fishText(`__diminuendo_after ${fishText(`${name}*`)}`);
       const value = choices !== undefined ? ` -x -a ${fishText(choices.join(" "))}` : type === "string" ? " -r" : "";
       return `complete -c diminuendo -n ${condition} -l ${option}${short === undefined ? "" : ` -s ${short}`} -d ${fishText(about)}${value}`;

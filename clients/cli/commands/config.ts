@@ -1,11 +1,9 @@
-import { ConfigClient, type ConfigItem, type ConfigSubscription } from "../../typescript/src/index.ts";
-import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { connect } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { CommandError } from "../failure.ts";
-import { connectionOf } from "../logins.ts";
-import { columns, print, printable, printJson } from "../output.ts";
+import type { ConfigClient, ConfigItem, ConfigSubscription } from "../../typescript/src/index.ts";
+import { type Options, UsageError } from "../arguments.ts";
+import { CommandError, command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
+import { columns, printable, printEach } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 
 /** Owner of configuration entries, as named in calls. */
 type Target = Parameters<ConfigClient["subscribe"]>[0];
@@ -13,67 +11,86 @@ type Target = Parameters<ConfigClient["subscribe"]>[0];
 /** Names of the IDs that scopes need. */
 const ID_NAMES = { session: "sessionId", project: "projectId", device: "deviceId" } as const;
 
-export async function get(line: CommandLine): Promise<ExitCode> {
-  const target = targetOf(line);
-  const key = line.argument(0);
-  return withClient(line, async (config) => {
-    if (key === "") {
-      const { items } = await config.list(target);
-      if (line.has("json")) printJson(Object.fromEntries(items.map((item) => [item.key, item.value])));
-      else if (items.length === 0) process.stderr.write("No entries.\n");
-      else print(columns(items.map((item) => [printable(item.key), valueText(item)])));
-      return;
-    }
-    const entry = await config.get({ ...target, key });
-    if (entry === null) throw new CommandError(`There is no entry ${key} in the scope ${target.scope}.`);
-    if (line.has("json")) printJson(entry);
-    else print(valueText(entry));
-  });
-}
+const SCOPE_OPTIONS = {
+  scope: {
+    type: "string",
+    value: "SCOPE",
+    about: "owner of the entries: user, tenant, session, project or device (default: user)",
+    choices: ["user", "tenant", "session", "project", "device"],
+  },
+  id: { type: "string", value: "ID", about: "the session, project or device" },
+} as const satisfies Options;
 
-export async function set(line: CommandLine): Promise<ExitCode> {
-  const target = { ...targetOf(line), key: line.argument(0) };
-  const text = line.argument(1);
-  const isRemoved = line.has("delete");
-  if (isRemoved !== (text === "") && !line.has("text")) throw new UsageError("Give either a VALUE or --delete.");
-  return withClient(line, async (config) => {
-    const result = isRemoved
-      ? { deleted: await config.delete(target) }
-      : await config.set({ ...target, value: parseValue(text, line.has("text")) });
-    if (line.has("json")) printJson(result);
-  });
-}
-
-/** Prints changes until the process ends. The client reconnects and misses none. */
-export async function watch(line: CommandLine): Promise<ExitCode> {
-  const target = targetOf(line);
-  return withClient(line, async (config) => {
-    const changes: ConfigSubscription = config.subscribe(target);
-    await changes.opened;
-    if (process.stderr.isTTY) process.stderr.write("Waiting for changes. Press Ctrl-C to exit.\n");
-    for await (const change of changes) {
-      const { op, key, value } = change;
-      if (line.has("json")) process.stdout.write(`${JSON.stringify({ op, key, value })}\n`);
-      else print(op === "delete" ? `${printable(key)} deleted` : `${printable(key)}  ${valueText({ value })}`);
-    }
-  });
-}
-
-async function withClient(line: CommandLine, use: (config: ConfigClient) => Promise<void>): Promise<ExitCode> {
-  const config = new ConfigClient(connectionOf(line.gateway));
-  try {
-    await connect(config, line.gateway.url);
-    await use(config);
-    return EXIT.done;
-  } finally {
-    config.close();
-  }
-}
+export const COMMANDS = [
+  command({
+    name: "config get",
+    about: "print a preference or setting, or all of them",
+    example: "diminuendo config get theme",
+    arguments: [{ name: "KEY", isOptional: true }],
+    options: { ...SCOPE_OPTIONS, ...COMMON },
+    async run({ args: [key], options, withConfig }) {
+      const target = targetOf(options);
+      return withConfig(async (config) => {
+        if (key === "") {
+          const { items } = await config.list(target);
+          const json = Object.fromEntries(items.map((item) => [item.key, item.value]));
+          if (items.length === 0) return { json, note: "No entries." };
+          return { json, text: columns(items.map((item) => [printable(item.key), valueText(item)])) };
+        }
+        const entry = await config.get({ ...target, key });
+        if (entry === null) throw new CommandError(`There is no entry ${key} in the scope ${target.scope}.`);
+        return { json: entry, text: valueText(entry) };
+      });
+    },
+  }),
+  command({
+    name: "config set",
+    about: "change a preference or setting",
+    example: "diminuendo config set theme dark",
+    details: "VALUE is JSON; anything else is taken as text. --text takes everything as text. --delete removes the entry.",
+    arguments: [{ name: "KEY" }, { name: "VALUE", isOptional: true }],
+    options: {
+      text: { type: "boolean", about: "take the value as text, even if it is JSON" },
+      delete: { type: "boolean", about: "remove the entry" },
+      ...SCOPE_OPTIONS,
+      ...COMMON,
+    },
+    async run({ args: [key, text], options, withConfig }) {
+      const target = { ...targetOf(options), key };
+      const isRemoved = options.delete;
+      if (isRemoved !== (text === "") && !options.text) throw new UsageError("Give either a VALUE or --delete.");
+      return withConfig(async (config) => {
+        const result = isRemoved
+          ? { deleted: await config.delete(target) }
+          : await config.set({ ...target, value: parseValue(text, options.text) });
+        return { json: result };
+      });
+    },
+  }),
+  command({
+    name: "config watch",
+    about: "print each change until Ctrl-C",
+    example: "diminuendo config watch --scope tenant --json",
+    options: { ...SCOPE_OPTIONS, ...COMMON },
+    /** Prints changes until the process ends. The client reconnects and misses none. */
+    async run({ options, withConfig }) {
+      const target = targetOf(options);
+      return withConfig(async (config) => {
+        const changes: ConfigSubscription = config.subscribe(target);
+        await changes.opened;
+        if (process.stderr.isTTY) process.stderr.write("Waiting for changes. Press Ctrl-C to exit.\n");
+        for await (const { op, key, value } of changes) {
+          const format = () => (op === "delete" ? `${printable(key)} deleted` : `${printable(key)}  ${valueText({ value })}`);
+          await printEach({ op, key, value }, options.json ? undefined : format);
+        }
+        return {};
+      });
+    },
+  }),
+];
 
 /** @throws UsageError */
-function targetOf(line: CommandLine): Target {
-  const scope = (line.text("scope") ?? "user") as Target["scope"];
-  const id = line.text("id");
+function targetOf({ scope = "user", id }: OptionValues<typeof SCOPE_OPTIONS>): Target {
   const name = scope in ID_NAMES ? ID_NAMES[scope as keyof typeof ID_NAMES] : undefined;
   if ((name === undefined) !== (id === undefined)) {
     throw new UsageError(name === undefined ? `The scope ${scope} takes no --id.` : `The scope ${scope} needs --id.`);

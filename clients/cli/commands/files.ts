@@ -1,33 +1,46 @@
 import { writeFile } from "node:fs/promises";
-import type { FileEntry } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { CommandError } from "../failure.ts";
+import { collect } from "../collect.ts";
+import { CommandError, command } from "../command.ts";
 import { files } from "../listings.ts";
-import { print, printable, printJson, styleOf } from "../output.ts";
-import { restClient } from "./rest-client.ts";
+import { printable, styleOf } from "../output.ts";
+import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const entries: FileEntry[] = [];
-  for await (const entry of restClient(line).sessionFiles.list({ sessionId: line.argument(0), path: line.argument(1) }))
-    entries.push(entry);
-  if (line.has("json")) printJson(entries);
-  else if (entries.length === 0) process.stderr.write("No files.\n");
-  else print(files(entries, styleOf(process.stdout)));
-  return EXIT.done;
-}
-
-export async function get(line: CommandLine): Promise<ExitCode> {
-  const { sessionFiles } = restClient(line);
-  const place = { sessionId: line.argument(0), path: line.argument(1) };
-  const iteration = line.count("version");
-  const { body } = await (iteration === undefined ? sessionFiles.content(place) : sessionFiles.at({ ...place, iteration }));
-  const content = Buffer.from(body.content, body.encoding);
-  const file = line.text("output");
-  if (file !== undefined) await writeFile(file, content);
-  else if (line.has("json")) printJson(body);
-  else if (body.encoding === "utf8") process.stdout.write(printable(body.content));
-  else if (process.stdout.isTTY) throw new CommandError("The file is not text. Write it to a file with --output FILE.");
-  else process.stdout.write(content);
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "files list",
+    about: "list files of a session",
+    example: "diminuendo files list $ID src",
+    arguments: [SESSION, { name: "FOLDER", isOptional: true }],
+    options: COMMON,
+    async run({ args: [sessionId, path], rest }) {
+      const entries = await collect(rest.sessionFiles.list({ sessionId, path }));
+      if (entries.length === 0) return { json: entries, note: "No files." };
+      return { json: entries, text: files(entries, styleOf(process.stdout)) };
+    },
+  }),
+  command({
+    name: "files get",
+    about: "print a file of a session",
+    example: "diminuendo files get $ID src/main.ts --version 2",
+    arguments: [SESSION, { name: "PATH" }],
+    options: {
+      version: { type: "string", value: "NUMBER", about: "an earlier version of the file", isCount: true },
+      ...OUTPUT_OPTION,
+      ...COMMON,
+    },
+    async run({ args: [sessionId, path], options, rest }) {
+      const { sessionFiles } = rest;
+      const place = { sessionId, path };
+      const iteration = options.version;
+      const { body } = await (iteration === undefined ? sessionFiles.content(place) : sessionFiles.at({ ...place, iteration }));
+      const content = Buffer.from(body.content, body.encoding);
+      const file = options.output;
+      if (file !== undefined) await writeFile(file, content);
+      else if (options.json) return { json: body };
+      else if (body.encoding === "utf8") process.stdout.write(printable(body.content));
+      else if (process.stdout.isTTY) throw new CommandError("The file is not text. Write it to a file with --output FILE.");
+      else process.stdout.write(content);
+      return {};
+    },
+  }),
+];

@@ -1,13 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { ConnectionLostError, GatewayError, type GatewayStatus, type RestClient, type Takeover } from "../../typescript/src/index.ts";
+import type { GatewayStatus, RestClient, Takeover } from "../../typescript/src/index.ts";
+import { ConnectionLostError, GatewayError } from "../../typescript/src/shared/errors.ts";
 import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { CommandError } from "../failure.ts";
+import { collect } from "../collect.ts";
+import { CommandError, command } from "../command.ts";
 import { gatewaysNamed } from "../gateway-names.ts";
-import { columns, print, printJson } from "../output.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON, DATA_DIR_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 type Gateways = RestClient["gateways"];
 
@@ -18,63 +18,93 @@ const PROGRESS_MS = 500;
 /** Number of failed requests in a row after which the progress of a drain is given up. */
 const ATTEMPTS = 20;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found = await all(restClient(line).gateways.list(PAGE));
-  const heads = ["NAME", "ID", "STATE", "TURNS", "OWNS", "VERSION", "STARTED (UTC)", "LAST HEARTBEAT", "ADDRESS"];
-  return report(line, found, "No gateways.", heads, (gateway) => [
-    gateway.name,
-    gateway.id.slice(0, 8),
-    gateway.state,
-    String(gateway.runningTurns ?? "-"),
-    gateway.owns.map(({ kind, count }) => `${kind}:${count}`).join(" ") || "-",
-    gateway.version,
-    timeOf(gateway.startedAt),
-    gateway.lastBeatAt.slice(11, 19),
-    gateway.address ?? "-",
-  ]);
-}
-
-export async function claims(line: CommandLine): Promise<ExitCode> {
-  const { gateways } = restClient(line);
-  const kind = line.text("kind");
-  const owner = line.argument(0) === "" ? {} : { gatewayId: (await running(gateways, line.argument(0))).id };
-  const found = await all(gateways.listClaims({ ...PAGE, ...owner, ...(kind === undefined ? {} : { kind }) }));
-  const heads = ["KIND", "ID", "TENANT", "GATEWAY"];
-  return report(line, found, "Nothing is owned.", heads, (claim) => [claim.kind, claim.id, claim.tenantId ?? "-", claim.owner.name]);
-}
-
-export async function takeovers(line: CommandLine): Promise<ExitCode> {
-  const { gateways } = restClient(line);
-  const found = await all(gateways.listTakeovers(PAGE));
-  const name = line.argument(0);
-  if (name === "") return report(line, found, "No takeovers.", ["ENDED (UTC)", "NAME", "ID", "CAUSE", "TAKEN OVER BY"], takeoverRow);
-  const ended = found.map(({ gateway }) => gateway);
-  const [newest] = gatewaysNamed(ended, name);
-  if (newest === undefined) throw new CommandError(`No gateway ${name} has ended. List them with: diminuendo gateways takeovers`);
-  const moves = await all(gateways.listMoves({ ...PAGE, gatewayId: newest.id }));
-  const heads = ["KIND", "ID", "TENANT", "TO", "AT (UTC)"];
-  return report(line, moves, "Nothing was taken over.", heads, (move) => [
-    move.kind,
-    move.id,
-    move.tenantId ?? "-",
-    move.to.name,
-    timeOf(move.movedAt),
-  ]);
-}
-
-export async function drain(line: CommandLine): Promise<ExitCode> {
-  if (line.text("data-dir") !== undefined) throw new UsageError("Give either GATEWAY or --data-dir.");
-  const { gateways } = restClient(line);
-  const { body: gateway } = await gateways.drain({ gatewayId: (await running(gateways, line.argument(0))).id });
-  const name = oneLine(gateway.name, TEXT_LENGTH);
-  const waits = !line.has("no-wait");
-  const inform = (text: string) => line.has("json") || process.stderr.write(`${text}\n`);
-  inform(`${name} is being drained. It exits when its running turns have ended.`);
-  if (waits) await whenEnded(gateways, gateway, (turns) => inform(`Running turns: ${turns}`));
-  if (line.has("json")) printJson({ id: gateway.id, name: gateway.name, ended: waits });
-  else if (waits) print(`${name} has exited.`);
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "gateways list",
+    about: "for operators: list the running gateways",
+    example: "diminuendo gateways list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.gateways.list(PAGE));
+      const heads = ["NAME", "ID", "STATE", "TURNS", "OWNS", "VERSION", "STARTED (UTC)", "LAST HEARTBEAT", "ADDRESS"];
+      return table(found, "No gateways.", heads, (gateway) => [
+        gateway.name,
+        gateway.id.slice(0, 8),
+        gateway.state,
+        String(gateway.runningTurns ?? "-"),
+        gateway.owns.map(({ kind, count }) => `${kind}:${count}`).join(" ") || "-",
+        gateway.version,
+        timeOf(gateway.startedAt),
+        gateway.lastBeatAt.slice(11, 19),
+        gateway.address ?? "-",
+      ]);
+    },
+  }),
+  command({
+    name: "gateways claims",
+    about: "list the sessions and other things that gateways own",
+    example: "diminuendo gateways claims gateway-2 --kind session",
+    arguments: [{ name: "GATEWAY", isOptional: true }],
+    options: { kind: { type: "string", value: "KIND", about: "only those of this kind, for example session" }, ...COMMON },
+    async run({ args: [name], options, rest }) {
+      const { gateways } = rest;
+      const { kind } = options;
+      const owner = name === "" ? {} : { gatewayId: (await running(gateways, name)).id };
+      const found = await collect(gateways.listClaims({ ...PAGE, ...owner, ...(kind === undefined ? {} : { kind }) }));
+      const heads = ["KIND", "ID", "TENANT", "GATEWAY"];
+      return table(found, "Nothing is owned.", heads, (claim) => [claim.kind, claim.id, claim.tenantId ?? "-", claim.owner.name]);
+    },
+  }),
+  command({
+    name: "gateways takeovers",
+    about: "list the gateways that have ended, or where the sessions of one went",
+    example: "diminuendo gateways takeovers gateway-2",
+    arguments: [{ name: "GATEWAY", isOptional: true }],
+    options: COMMON,
+    async run({ args: [name], rest }) {
+      const { gateways } = rest;
+      const found = await collect(gateways.listTakeovers(PAGE));
+      if (name === "") return table(found, "No takeovers.", ["ENDED (UTC)", "NAME", "ID", "CAUSE", "TAKEN OVER BY"], takeoverRow);
+      const ended = found.map(({ gateway }) => gateway);
+      const [newest] = gatewaysNamed(ended, name);
+      if (newest === undefined) throw new CommandError(`No gateway ${name} has ended. List them with: diminuendo gateways takeovers`);
+      const moves = await collect(gateways.listMoves({ ...PAGE, gatewayId: newest.id }));
+      const heads = ["KIND", "ID", "TENANT", "TO", "AT (UTC)"];
+      return table(moves, "Nothing was taken over.", heads, (move) => [
+        move.kind,
+        move.id,
+        move.tenantId ?? "-",
+        move.to.name,
+        timeOf(move.movedAt),
+      ]);
+    },
+  }),
+  command({
+    name: "drain",
+    about: "shut a gateway down after its running turns have ended",
+    example: "diminuendo drain gateway-2",
+    details:
+      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted.",
+    arguments: [{ name: "GATEWAY", isOptional: true }],
+    options: { "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" }, ...DATA_DIR_OPTION, ...COMMON },
+    program({ args: [wanted], options }) {
+      if (wanted !== "") return null;
+      if (options.url !== undefined) throw new UsageError("Name the gateway to drain. List them with: diminuendo gateways list");
+      return "server/app/commands/drain/main";
+    },
+    async run({ args: [wanted], options, rest }) {
+      if (options["data-dir"] !== undefined) throw new UsageError("Give either GATEWAY or --data-dir.");
+      const { gateways } = rest;
+      const { body: gateway } = await gateways.drain({ gatewayId: (await running(gateways, wanted)).id });
+      const name = oneLine(gateway.name, TEXT_LENGTH);
+      const waits = !options["no-wait"];
+      const inform = (text: string) => options.json || process.stderr.write(`${text}\n`);
+      inform(`${name} is being drained. It exits when its running turns have ended.`);
+      if (waits) await whenEnded(gateways, gateway, (turns) => inform(`Running turns: ${turns}`));
+      return { json: { id: gateway.id, name: gateway.name, ended: waits }, ...(waits ? { text: `${name} has exited.` } : {}) };
+    },
+  }),
+];
 
 /** Waits until a gateway has ended. @throws CommandError if no other gateway can report it */
 async function whenEnded(gateways: Gateways, { id, address }: GatewayStatus, onTurns: (turns: number) => void): Promise<void> {
@@ -98,7 +128,7 @@ async function whenEnded(gateways: Gateways, { id, address }: GatewayStatus, onT
 
 /** @throws CommandError unless the text names exactly one running gateway */
 async function running(gateways: Gateways, text: string): Promise<GatewayStatus> {
-  const found = gatewaysNamed(await all(gateways.list(PAGE)), text);
+  const found = gatewaysNamed(await collect(gateways.list(PAGE)), text);
   const [first] = found;
   if (first === undefined) throw new CommandError(`No gateway ${text} is running. List them with: diminuendo gateways list`);
   if (found.length === 1) return first;
@@ -112,20 +142,11 @@ function takeoverRow({ gateway, cause, endedAt, receivers }: Takeover): string[]
   return [timeOf(endedAt), gateway.name, gateway.id.slice(0, 8), cause, takers || "-"];
 }
 
-function report<Item>(line: CommandLine, items: Item[], none: string, heads: string[], rowOf: (item: Item) => string[]): ExitCode {
-  const rows = items.map((item) => rowOf(item).map((cell) => oneLine(cell, TEXT_LENGTH)));
-  if (line.has("json")) printJson(items);
-  else if (items.length === 0) process.stderr.write(`${none}\n`);
-  else print(columns([heads, ...rows], process.stdout.columns));
-  return EXIT.done;
+/** Reports items as a table whose cells are safe to print. */
+function table<Item>(items: Item[], none: string, heads: string[], rowOf: (item: Item) => string[]): Result {
+  return listing(items, heads, (item) => rowOf(item).map((cell) => oneLine(cell, TEXT_LENGTH)), none);
 }
 
 function timeOf(instant: string): string {
   return instant.slice(0, 19).replace("T", " ");
-}
-
-async function all<Item>(pages: AsyncIterable<Item>): Promise<Item[]> {
-  const items: Item[] = [];
-  for await (const item of pages) items.push(item);
-  return items;
 }

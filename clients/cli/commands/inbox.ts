@@ -1,42 +1,54 @@
 import type { InboxEntry } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { listing } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
 const TEXT_LENGTH = 200;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? DEFAULT_LIMIT;
-  const found: InboxEntry[] = [];
-  for await (const item of restClient(line).inbox.list({ limit: Math.min(limit, MAX_PAGE), archived: line.has("archived") })) {
-    found.push(item);
-    if (found.length === limit) break;
-  }
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No notifications.\n");
-  else print(columns([["ID", "STATE", "TIME (UTC)", "ABOUT", "TEXT"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
-}
-
-export async function read(line: CommandLine): Promise<ExitCode> {
-  const { inbox } = restClient(line);
-  const itemId = line.argument(0);
-  const { body } = itemId === "" ? await inbox.readAll() : await inbox.read({ itemId });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(itemId === "" ? "Marked all notifications as read.\n" : "Marked the notification as read.\n");
-  return EXIT.done;
-}
-
-export async function archive(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).inbox.archive({ itemId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write("Archived the notification.\n");
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "inbox list",
+    about: "list your notifications, newest first",
+    example: "diminuendo inbox list",
+    options: {
+      archived: { type: "boolean", about: "list the archived ones" },
+      limit: { type: "string", value: "COUNT", about: "maximum number of notifications (default: 20)", isCount: true },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { limit = DEFAULT_LIMIT } = options;
+      const found = await collect(rest.inbox.list({ limit: Math.min(limit, MAX_PAGE), archived: options.archived }), limit);
+      return listing(found, ["ID", "STATE", "TIME (UTC)", "ABOUT", "TEXT"], rowOf, "No notifications.");
+    },
+  }),
+  command({
+    name: "inbox read",
+    about: "mark a notification as read, or all of them",
+    example: "diminuendo inbox read",
+    arguments: [{ name: "ID", isOptional: true }],
+    options: COMMON,
+    async run({ args: [itemId], rest }) {
+      const { inbox } = rest;
+      const { body } = itemId === "" ? await inbox.readAll() : await inbox.read({ itemId });
+      return { json: body, note: itemId === "" ? "Marked all notifications as read." : "Marked the notification as read." };
+    },
+  }),
+  command({
+    name: "inbox archive",
+    about: "archive a notification",
+    example: "diminuendo inbox archive $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [itemId], rest }) {
+      const { body } = await rest.inbox.archive({ itemId });
+      return { json: body, note: "Archived the notification." };
+    },
+  }),
+];
 
 function rowOf({ itemId, readAt, closedAt, createdAt, title, text }: InboxEntry): string[] {
   const state = closedAt !== null ? "done" : readAt === null ? "unread" : "read";

@@ -1,47 +1,63 @@
-import type { Invitation } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { listing } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const TEXT_LENGTH = 80;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: Invitation[] = [];
-  for await (const invitation of restClient(line).invitations.list()) found.push(invitation);
-  const rows = found.map(({ id, role, email = "anybody", expiresAt }) => [id, role, oneLine(email, TEXT_LENGTH), expiresAt.slice(0, 10)]);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No invitations. Invite somebody with: diminuendo invitations create\n");
-  else print(columns([["ID", "ROLE", "FOR", "EXPIRES"], ...rows], process.stdout.columns));
-  return EXIT.done;
-}
-
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const email = line.text("email");
-  const expiresInHours = line.count("hours");
-  const { body } = await restClient(line).invitations.create({
-    body: {
-      role: line.text("role") ?? "member",
-      ...(email === undefined ? {} : { email }),
-      ...(expiresInHours === undefined ? {} : { expiresInHours }),
+export const COMMANDS = [
+  command({
+    name: "invitations list",
+    about: "list open invitations",
+    example: "diminuendo invitations list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.invitations.list());
+      return listing(
+        found,
+        ["ID", "ROLE", "FOR", "EXPIRES"],
+        ({ id, role, email = "anybody", expiresAt }) => [id, role, oneLine(email, TEXT_LENGTH), expiresAt.slice(0, 10)],
+        "No invitations. Invite somebody with: diminuendo invitations create",
+      );
     },
-  });
-  if (line.has("json")) printJson(body);
-  else {
-    const { email, mailed } = body;
-    const address = oneLine(email ?? "", TEXT_LENGTH);
-    if (mailed) process.stderr.write(`This link was emailed to ${address}. It works once, and is not shown again.\n`);
-    else process.stderr.write(`${address === "" ? "" : "No email was sent. "}Pass this link on. It works once, and is not shown again.\n`);
-    print(harmless(body.link));
-  }
-  return EXIT.done;
-}
-
-export async function deleteInvitation(line: CommandLine): Promise<ExitCode> {
-  const invitationId = line.argument(0);
-  await restClient(line).invitations.delete({ invitationId });
-  if (line.has("json")) printJson({ id: invitationId, deleted: true });
-  else process.stderr.write("Deleted the invitation.\n");
-  return EXIT.done;
-}
+  }),
+  command({
+    name: "invitations create",
+    about: "invite somebody, and print the link to pass on",
+    example: "diminuendo invitations create --email jonas@acme.example --role member",
+    options: {
+      role: { type: "string", value: "ROLE", about: "role of the new member (default: member)" },
+      email: { type: "string", value: "ADDRESS", about: "only this address can accept (default: everybody with the link)" },
+      hours: { type: "string", value: "COUNT", about: "time until the invitation expires (default: 168)", isCount: true },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { email } = options;
+      const expiresInHours = options.hours;
+      const { body } = await rest.invitations.create({
+        body: {
+          role: options.role ?? "member",
+          ...(email === undefined ? {} : { email }),
+          ...(expiresInHours === undefined ? {} : { expiresInHours }),
+        },
+      });
+      const address = oneLine(body.email ?? "", TEXT_LENGTH);
+      const delivery = body.mailed
+        ? `This link was emailed to ${address}.`
+        : `${address === "" ? "" : "No email was sent. "}Pass this link on.`;
+      return { json: body, note: `${delivery} It works once, and is not shown again.`, text: harmless(body.link) };
+    },
+  }),
+  command({
+    name: "invitations delete",
+    about: "delete an invitation",
+    example: "diminuendo invitations delete $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [invitationId], rest }) {
+      await rest.invitations.delete({ invitationId });
+      return { json: { id: invitationId, deleted: true }, note: "Deleted the invitation." };
+    },
+  }),
+];

@@ -1,58 +1,83 @@
-import type { Job, JobState } from "../../typescript/src/index.ts";
+import type { Job } from "../../typescript/src/index.ts";
 import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { columns, listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
 const TEXT_LENGTH = 200;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? DEFAULT_LIMIT;
-  const state = line.text("state") as JobState | undefined;
-  const type = line.text("type");
-  const filter = { limit: Math.min(limit, MAX_PAGE), ...(state === undefined ? {} : { state }), ...(type === undefined ? {} : { type }) };
-  const found: Job[] = [];
-  for await (const job of restClient(line).jobs.list(filter)) {
-    found.push(job);
-    if (found.length === limit) break;
-  }
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No jobs.\n");
-  else print(columns([["ID", "TYPE", "STATE", "ADDED (UTC)", "DETAILS"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "jobs list",
+    about: "list the jobs that run in the background, newest first",
+    example: "diminuendo jobs list --state dead",
+    options: {
+      state: {
+        type: "string",
+        value: "STATE",
+        about: "queued, running, done, failed, dead or cancelled (default: all)",
+        choices: ["queued", "running", "done", "failed", "dead", "cancelled"],
+      },
+      type: { type: "string", value: "TYPE", about: "type of the jobs, for example webhook.deliver (default: all)" },
+      limit: { type: "string", value: "COUNT", about: "maximum number of jobs (default: 20)", isCount: true },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { limit = DEFAULT_LIMIT, state, type } = options;
+      const filter = {
+        limit: Math.min(limit, MAX_PAGE),
+        ...(state === undefined ? {} : { state }),
+        ...(type === undefined ? {} : { type }),
+      };
+      const found = await collect(rest.jobs.list(filter), limit);
+      return listing(found, ["ID", "TYPE", "STATE", "ADDED (UTC)", "DETAILS"], rowOf, "No jobs.");
+    },
+  }),
+  command({
+    name: "jobs show",
+    about: "show a job",
+    example: "diminuendo jobs show $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [jobId], rest }) {
+      const { body } = await rest.jobs.read({ jobId });
+      return jobResult(body);
+    },
+  }),
+  command({
+    name: "jobs cancel",
+    about: "cancel a job, which interrupts it if it is running",
+    example: "diminuendo jobs cancel $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [jobId], rest }) {
+      const { body } = await rest.jobs.cancel({ jobId });
+      return jobResult(body);
+    },
+  }),
+  command({
+    name: "jobs retry",
+    about: "run a job now, or all dead jobs of a type",
+    example: "diminuendo jobs retry --type webhook.deliver",
+    arguments: [{ name: "ID", isOptional: true }],
+    options: { type: { type: "string", value: "TYPE", about: "run all dead jobs of this type" }, ...COMMON },
+    async run({ args: [jobId], options, rest }) {
+      const { jobs } = rest;
+      const { type } = options;
+      if ((jobId === "") === (type === undefined))
+        throw new UsageError("Give either the ID of a job, or --type for all dead jobs of a type.");
+      if (jobId !== "") return jobResult((await jobs.retry({ jobId })).body);
+      const { body } = await jobs.retryAll({ body: { type: type ?? "" } });
+      return { json: body, note: `${body.count === 1 ? "1 job runs" : `${body.count} jobs run`} again.` };
+    },
+  }),
+];
 
-export async function show(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).jobs.read({ jobId: line.argument(0) });
-  return printJob(body, line);
-}
-
-export async function cancel(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).jobs.cancel({ jobId: line.argument(0) });
-  return printJob(body, line);
-}
-
-export async function retry(line: CommandLine): Promise<ExitCode> {
-  const { jobs } = restClient(line);
-  const jobId = line.argument(0);
-  const type = line.text("type");
-  if ((jobId === "") === (type === undefined)) throw new UsageError("Give either the ID of a job, or --type for all dead jobs of a type.");
-  if (jobId !== "") return printJob((await jobs.retry({ jobId })).body, line);
-  const { body } = await jobs.retryAll({ body: { type: type ?? "" } });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`${body.count === 1 ? "1 job runs" : `${body.count} jobs run`} again.\n`);
-  return EXIT.done;
-}
-
-function printJob(job: Job, line: CommandLine): ExitCode {
-  if (line.has("json")) {
-    printJson(job);
-    return EXIT.done;
-  }
+function jobResult(job: Job): Result {
   const { id, type, state, priority, attempts, userId, createdAt, startedAt, endedAt, runAt, message, error } = job;
   const rows: [string, string | undefined][] = [
     ["ID", id],
@@ -68,8 +93,7 @@ function printJob(job: Job, line: CommandLine): ExitCode {
     ["Message", message],
     ["Error", error],
   ];
-  print(columns(rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, oneLine(value, TEXT_LENGTH)]]))));
-  return EXIT.done;
+  return { json: job, text: columns(rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, oneLine(value, TEXT_LENGTH)]]))) };
 }
 
 function rowOf(job: Job): string[] {

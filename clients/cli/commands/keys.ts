@@ -1,61 +1,88 @@
 import type { ApiKey, Permission } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON, PERMISSION_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const NAME_LENGTH = 60;
 const DAY_MS = 86_400_000;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: ApiKey[] = [];
-  for await (const key of restClient(line).apiKeys.list()) found.push(key);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No API keys. Create one with: diminuendo keys create\n");
-  else print(columns([["ID", "NAME", "LAST USED", "EXPIRES", "PERMISSIONS"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
-}
-
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const days = line.count("days");
-  const allowedAddresses = line.texts("address");
-  const { body } = await restClient(line).apiKeys.create({
-    body: {
-      name: line.argument(0),
-      permissions: line.texts("permission") as Permission[],
-      ...(allowedAddresses.length === 0 ? {} : { allowedAddresses }),
-      ...(days === undefined ? {} : { expiresAt: new Date(Date.now() + days * DAY_MS).toISOString() }),
+export const COMMANDS = [
+  command({
+    name: "keys list",
+    about: "list your API keys",
+    example: "diminuendo keys list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.apiKeys.list());
+      return listing(
+        found,
+        ["ID", "NAME", "LAST USED", "EXPIRES", "PERMISSIONS"],
+        rowOf,
+        "No API keys. Create one with: diminuendo keys create",
+      );
     },
-  });
-  return printKey(body, line);
-}
+  }),
+  command({
+    name: "keys create",
+    about: "create an API key, and print it",
+    example: 'diminuendo keys create "Nightly build" --permission session:create --permission session:read --permission session:write',
+    arguments: [{ name: "NAME" }],
+    options: {
+      ...PERMISSION_OPTION,
+      address: { type: "string", value: "RANGE", about: "address or range that may use the key; repeat it for several", multiple: true },
+      days: { type: "string", value: "COUNT", about: "time until the key expires (default: never)", isCount: true },
+      ...COMMON,
+    },
+    async run({ args: [name], options, rest }) {
+      const { days } = options;
+      const allowedAddresses = options.address;
+      const { body } = await rest.apiKeys.create({
+        body: {
+          name,
+          permissions: options.permission as Permission[],
+          ...(allowedAddresses.length === 0 ? {} : { allowedAddresses }),
+          ...(days === undefined ? {} : { expiresAt: new Date(Date.now() + days * DAY_MS).toISOString() }),
+        },
+      });
+      return keyResult(body);
+    },
+  }),
+  command({
+    name: "keys rotate",
+    about: "replace the secret of an API key, and print the new key",
+    example: "diminuendo keys rotate $ID --overlap 60",
+    arguments: [{ name: "ID" }],
+    options: {
+      overlap: { type: "string", value: "MINUTES", about: "time for which the old secret still works (default: 0)", isCount: true },
+      ...COMMON,
+    },
+    async run({ args: [apiKeyId], options, rest }) {
+      const overlapMinutes = options.overlap;
+      const { body } = await rest.apiKeys.rotate({
+        apiKeyId,
+        body: overlapMinutes === undefined ? {} : { overlapMinutes },
+      });
+      return keyResult(body);
+    },
+  }),
+  command({
+    name: "keys delete",
+    about: "delete an API key, which stops working at once",
+    example: "diminuendo keys delete $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [apiKeyId], rest }) {
+      await rest.apiKeys.delete({ apiKeyId });
+      return { json: { id: apiKeyId, deleted: true }, note: `Deleted the API key ${oneLine(apiKeyId, NAME_LENGTH)}.` };
+    },
+  }),
+];
 
-export async function rotate(line: CommandLine): Promise<ExitCode> {
-  const overlapMinutes = line.count("overlap");
-  const { body } = await restClient(line).apiKeys.rotate({
-    apiKeyId: line.argument(0),
-    body: overlapMinutes === undefined ? {} : { overlapMinutes },
-  });
-  return printKey(body, line);
-}
-
-export async function deleteKey(line: CommandLine): Promise<ExitCode> {
-  const apiKeyId = line.argument(0);
-  await restClient(line).apiKeys.delete({ apiKeyId });
-  if (line.has("json")) printJson({ id: apiKeyId, deleted: true });
-  else process.stderr.write(`Deleted the API key ${oneLine(apiKeyId, NAME_LENGTH)}.\n`);
-  return EXIT.done;
-}
-
-/** Prints a new key to standard output, so that scripts can store it. */
-function printKey(key: ApiKey & { key: string }, line: CommandLine): ExitCode {
-  if (line.has("json")) printJson(key);
-  else {
-    process.stderr.write("Store this key now. It is not shown again.\n");
-    print(key.key);
-  }
-  return EXIT.done;
+/** Reports a new key on standard output, so that scripts can store it. */
+function keyResult(key: ApiKey & { key: string }): Result {
+  return { json: key, note: "Store this key now. It is not shown again.", text: key.key };
 }
 
 function rowOf({ id, name, lastUsedAt, expiresAt, permissions }: ApiKey): string[] {

@@ -1,9 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
+import { GATEWAY_OPTIONS, HELP_OPTION, UsageError } from "../arguments.ts";
+import { command } from "../command.ts";
 import { LoginFile, post, renew } from "../logins.ts";
-import { print } from "../output.ts";
+import { print, type Result } from "../output.ts";
 
 const CLIENT_ID = "diminuendo-cli";
 const GRANT_TYPE = "urn:ietf:params:oauth:grant-type:device_code";
@@ -19,24 +18,44 @@ interface DeviceCode {
   readonly interval: number;
 }
 
-/** Logs in by the device flow (RFC 8628): the person confirms in a browser. */
-export async function login(line: CommandLine): Promise<ExitCode> {
-  const { url } = line.gateway;
-  const { status, body } = await post(url, "device/code", { client_id: CLIENT_ID });
-  if (status === 404) throw new UsageError("This gateway has no built-in accounts. Set DIMINUENDO_TOKEN to a token of its issuer.");
-  if (status !== 200) throw new Error(`The gateway answered with status ${status}.`);
-  const code = body as unknown as DeviceCode;
-  print(`Open ${code.verification_uri_complete}\nand allow the code ${code.user_code}.`);
-  const refreshToken = await approved(url, code);
-  const tenantId = await tenantOf(url, refreshToken, line.text("tenant"));
-  new LoginFile(process.env).set(url, await renew(url, { tenantId, refreshToken }));
-  print(`You are logged in, in the tenant ${tenantId}.`);
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "login",
+    about: "sign in at a gateway with built-in accounts",
+    example: "diminuendo login --url https://agents.example.com",
+    details:
+      "You confirm in a browser, on any device. Commands then use this login, unless they get a token. Only acp needs one, because editors " +
+      "start it without you.",
+    options: {
+      tenant: { type: "string", value: "TENANT", about: "tenant to work in (default: the first one)" },
+      url: GATEWAY_OPTIONS.url,
+      ...HELP_OPTION,
+    },
+    /** Logs in by the device flow (RFC 8628): the person confirms in a browser. */
+    async run({ options, gateway }) {
+      const { url } = gateway;
+      const { status, body } = await post(url, "device/code", { client_id: CLIENT_ID });
+      if (status === 404) throw new UsageError("This gateway has no built-in accounts. Set DIMINUENDO_TOKEN to a token of its issuer.");
+      if (status !== 200) throw new Error(`The gateway answered with status ${status}.`);
+      const code = body as unknown as DeviceCode;
+      print(`Open ${code.verification_uri_complete}\nand allow the code ${code.user_code}.`);
+      const refreshToken = await approved(url, code);
+      const tenantId = await tenantOf(url, refreshToken, options.tenant);
+      new LoginFile(process.env).set(url, await renew(url, { tenantId, refreshToken }));
+      return { text: `You are logged in, in the tenant ${tenantId}.` };
+    },
+  }),
+  command({
+    name: "logout",
+    about: "end the login",
+    example: "diminuendo logout",
+    options: { url: GATEWAY_OPTIONS.url, ...HELP_OPTION },
+    run: ({ gateway }) => logout(gateway.url),
+  }),
+];
 
 /** Ends the session, and forgets it. */
-export async function logout(line: CommandLine): Promise<ExitCode> {
-  const { url } = line.gateway;
+export async function logout(url: string): Promise<Result> {
   const file = new LoginFile(process.env);
   const login = file.get(url);
   if (login !== undefined) {
@@ -44,8 +63,7 @@ export async function logout(line: CommandLine): Promise<ExitCode> {
     if (!LOGGED_OUT.includes(status)) throw new Error(`The gateway answered with status ${status}. You are still logged in. Try again.`);
   }
   file.set(url, null);
-  print("You are logged out.");
-  return EXIT.done;
+  return { text: "You are logged out." };
 }
 
 /** Waits until the person has confirmed. Returns the refresh token. */

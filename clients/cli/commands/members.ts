@@ -1,50 +1,70 @@
-import { DiminuendoClient, type Member } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { connect } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { connectionOf } from "../logins.ts";
-import { columns, print, printJson } from "../output.ts";
+import type { DiminuendoClient, Member, RestClient } from "../../typescript/src/index.ts";
+import type { Clients } from "../clients.ts";
+import { command } from "../command.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const TEXT_LENGTH = 80;
 
 /** A change of the members, or none for a list. */
 type Change = Parameters<DiminuendoClient["manageMembers"]>[0];
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  return manage(line, { action: "list" });
+const USER = { name: "USER" };
+
+const ROLE = { name: "ROLE" };
+
+export const COMMANDS = [
+  command({
+    name: "members list",
+    about: "list the members of the tenant",
+    example: "diminuendo members list",
+    options: COMMON,
+    run({ withSocket }) {
+      return manage(withSocket, { action: "list" });
+    },
+  }),
+  command({
+    name: "members add",
+    about: "add a member",
+    example: "diminuendo members add jonas.brandt member",
+    arguments: [USER, ROLE],
+    options: COMMON,
+    async run({ args: [userId, role], rest, withSocket }) {
+      return manage(withSocket, { action: "add", userId, ...(await roleOf(rest, role)) });
+    },
+  }),
+  command({
+    name: "members set-role",
+    about: "give a member another role",
+    example: "diminuendo members set-role jonas.brandt admin",
+    arguments: [USER, ROLE],
+    options: COMMON,
+    async run({ args: [userId, role], rest, withSocket }) {
+      return manage(withSocket, { action: "set_role", userId, ...(await roleOf(rest, role)) });
+    },
+  }),
+  command({
+    name: "members remove",
+    about: "remove a member and their API keys",
+    example: "diminuendo members remove jonas.brandt",
+    arguments: [USER],
+    options: COMMON,
+    run({ args: [userId], withSocket }) {
+      return manage(withSocket, { action: "remove", userId });
+    },
+  }),
+];
+
+/** Makes a change, and reports the members after it. */
+async function manage(withSocket: Clients["withSocket"], change: Change): Promise<Result> {
+  const { members } = await withSocket((client) => client.manageMembers(change));
+  return listing(members, ["USER", "ROLE", "EMAIL", "SINCE"], rowOf);
 }
 
-export async function add(line: CommandLine): Promise<ExitCode> {
-  return manage(line, { action: "add", userId: line.argument(0), ...(await roleOf(line)) });
-}
-
-export async function setRole(line: CommandLine): Promise<ExitCode> {
-  return manage(line, { action: "set_role", userId: line.argument(0), ...(await roleOf(line)) });
-}
-
-export async function remove(line: CommandLine): Promise<ExitCode> {
-  return manage(line, { action: "remove", userId: line.argument(0) });
-}
-
-/** Makes a change, and prints the members after it. */
-async function manage(line: CommandLine, change: Change): Promise<ExitCode> {
-  const client = new DiminuendoClient(connectionOf(line.gateway));
-  try {
-    await connect(client, line.gateway.url);
-    const { members } = await client.manageMembers(change);
-    if (line.has("json")) printJson(members);
-    else print(columns([["USER", "ROLE", "EMAIL", "SINCE"], ...members.map(rowOf)], process.stdout.columns));
-    return EXIT.done;
-  } finally {
-    client.close();
-  }
-}
-
-/** Returns the fields that assign the role of a command line. */
-async function roleOf(line: CommandLine): Promise<Pick<Change, "role" | "customRole">> {
-  const { body } = await restClient(line).roles.read({ name: line.argument(1) });
+/** Returns the fields that assign a role. */
+async function roleOf(rest: RestClient, name: string): Promise<Pick<Change, "role" | "customRole">> {
+  const { body } = await rest.roles.read({ name });
   return body.predefined ? { role: body.name as NonNullable<Change["role"]> } : { customRole: body.name };
 }
 

@@ -1,37 +1,51 @@
 import type { Project } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { listing } from "../output.ts";
 import { readRepository } from "../repository.ts";
+import { COMMON, REPOSITORY_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const NAME_LENGTH = 80;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: Project[] = [];
-  for await (const project of restClient(line).projects.list()) found.push(project);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No projects. Create one with: diminuendo projects create NAME\n");
-  else print(columns([["ID", "AGENT", "NAME", "REPOSITORY"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
-}
-
-/** Creates a project, and prints its ID for use in scripts. */
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const [description, agentType, repository] = [line.text("description"), line.text("agent"), line.text("repository")];
-  const { body: project } = await restClient(line).projects.create({
-    body: {
-      name: line.argument(0),
-      ...(description === undefined ? {} : { description }),
-      ...(agentType === undefined ? {} : { agentType }),
-      ...(repository === undefined ? {} : { repository: readRepository(repository) }),
+export const COMMANDS = [
+  command({
+    name: "projects list",
+    about: "list the projects of the tenant",
+    example: "diminuendo projects list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.projects.list());
+      return listing(found, ["ID", "AGENT", "NAME", "REPOSITORY"], rowOf, "No projects. Create one with: diminuendo projects create NAME");
     },
-  });
-  if (line.has("json")) printJson(project);
-  else print(project.id);
-  return EXIT.done;
-}
+  }),
+  command({
+    name: "projects create",
+    about: "create a project, and print its ID",
+    example: "diminuendo projects create Website --agent echo",
+    details: "Start a session of the project with: diminuendo run --project ID",
+    arguments: [{ name: "NAME" }],
+    options: {
+      description: { type: "string", value: "TEXT", about: "purpose of the project" },
+      agent: { type: "string", value: "TYPE", about: "agent of the project's new sessions (default: that of the gateway)" },
+      repository: { ...REPOSITORY_OPTION, about: "repository of GitHub that these sessions begin with, optionally with a branch or tag" },
+      ...COMMON,
+    },
+    /** Creates a project, and prints its ID for use in scripts. */
+    async run({ args: [name], options, rest }) {
+      const { description, agent: agentType, repository } = options;
+      const { body: project } = await rest.projects.create({
+        body: {
+          name,
+          ...(description === undefined ? {} : { description }),
+          ...(agentType === undefined ? {} : { agentType }),
+          ...(repository === undefined ? {} : { repository: readRepository(repository) }),
+        },
+      });
+      return { json: project, text: project.id };
+    },
+  }),
+];
 
 function rowOf({ id, agentType = "-", name, repository }: Project): string[] {
   const source =

@@ -1,36 +1,53 @@
-import type { Permission, RoleDefinition } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import type { Permission } from "../../typescript/src/index.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { listing } from "../output.ts";
+import { COMMON, PERMISSION_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const TEXT_LENGTH = 80;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: RoleDefinition[] = [];
-  for await (const role of restClient(line).roles.list()) found.push(role);
-  const rows = found.map(({ name, permissions, description }) => [name, String(permissions.length), oneLine(description, TEXT_LENGTH)]);
-  if (line.has("json")) printJson(found);
-  else print(columns([["NAME", "PERMISSIONS", "DESCRIPTION"], ...rows], process.stdout.columns));
-  return EXIT.done;
-}
+const ROLE = { name: "ROLE" };
 
-export async function set(line: CommandLine): Promise<ExitCode> {
-  const description = line.text("description");
-  const { body } = await restClient(line).roles.write({
-    name: line.argument(0),
-    body: { permissions: line.texts("permission") as Permission[], ...(description === undefined ? {} : { description }) },
-  });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`Members with the role ${body.name} have these permissions: ${body.permissions.join(" ") || "none"}.\n`);
-  return EXIT.done;
-}
-
-export async function deleteRole(line: CommandLine): Promise<ExitCode> {
-  const name = line.argument(0);
-  await restClient(line).roles.delete({ name });
-  if (line.has("json")) printJson({ name, deleted: true });
-  else process.stderr.write(`Deleted the role ${oneLine(name, TEXT_LENGTH)}.\n`);
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "roles list",
+    about: "list the roles that members can have",
+    example: "diminuendo roles list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.roles.list());
+      return listing(found, ["NAME", "PERMISSIONS", "DESCRIPTION"], ({ name, permissions, description }) => [
+        name,
+        String(permissions.length),
+        oneLine(description, TEXT_LENGTH),
+      ]);
+    },
+  }),
+  command({
+    name: "roles set",
+    about: "create or replace a custom role",
+    example: "diminuendo roles set support --permission session:read --permission file:read",
+    arguments: [ROLE],
+    options: { description: { type: "string", value: "TEXT", about: "purpose of the role" }, ...PERMISSION_OPTION, ...COMMON },
+    async run({ args: [name], options, rest }) {
+      const { description } = options;
+      const { body } = await rest.roles.write({
+        name,
+        body: { permissions: options.permission as Permission[], ...(description === undefined ? {} : { description }) },
+      });
+      return { json: body, note: `Members with the role ${body.name} have these permissions: ${body.permissions.join(" ") || "none"}.` };
+    },
+  }),
+  command({
+    name: "roles delete",
+    about: "delete a role that no member has",
+    example: "diminuendo roles delete support",
+    arguments: [ROLE],
+    options: COMMON,
+    async run({ args: [name], rest }) {
+      await rest.roles.delete({ name });
+      return { json: { name, deleted: true }, note: `Deleted the role ${oneLine(name, TEXT_LENGTH)}.` };
+    },
+  }),
+];

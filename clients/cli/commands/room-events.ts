@@ -1,40 +1,56 @@
-import { once } from "node:events";
 import { text } from "node:stream/consumers";
-import { DiminuendoClient, JoinedRoom, type RoomEvent } from "../../typescript/src/index.ts";
+import type { JoinedRoom, RoomEvent } from "../../typescript/src/index.ts";
 import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { connect } from "../connection.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { connectionOf } from "../logins.ts";
-import { printable, printJson, styleOf } from "../output.ts";
+import { command } from "../command.ts";
+import { EXIT } from "../exit-codes.ts";
+import { printable, printEach, type Result, styleOf } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { harmless, type Style } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
-export async function send(line: CommandLine): Promise<ExitCode> {
-  const data = dataOf(line.argument(2) === "-" ? await text(process.stdin) : line.argument(2));
-  const { body } = await restClient(line).rooms.trigger({ roomId: line.argument(0), body: { event: line.argument(1), data } });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`Sent event ${body.seq}.\n`);
-  return EXIT.done;
-}
+const ROOM = { name: "ROOM" };
 
-export async function watch(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? Number.POSITIVE_INFINITY;
-  const names = line.texts("event");
-  const client = new DiminuendoClient(connectionOf(line.gateway));
-  try {
-    await connect(client, line.gateway.url);
-    const start = line.has("all") ? { afterSeq: 0 } : {};
-    const room = await JoinedRoom.join(client, line.argument(0), { events: names.length === 0 ? ["*"] : names, ...start });
-    if (process.stderr.isTTY) process.stderr.write("Waiting for events. Press Ctrl-C to exit.\n");
-    return await printEvents(room, limit, line.has("json"));
-  } finally {
-    client.close();
-  }
-}
+export const COMMANDS = [
+  command({
+    name: "rooms send",
+    about: "send an event to a room, or to inbox:USER",
+    details: "DATA is JSON, and null if it is omitted. With -, it is read from standard input.",
+    example: `diminuendo rooms send lobby message '{"text": "Hello"}'`,
+    arguments: [ROOM, { name: "EVENT" }, { name: "DATA", isOptional: true }],
+    options: COMMON,
+    async run({ args: [roomId, event, json], rest }) {
+      const data = dataOf(json === "-" ? await text(process.stdin) : json);
+      const { body } = await rest.rooms.trigger({ roomId, body: { event, data } });
+      return { json: body, note: `Sent event ${body.seq}.` };
+    },
+  }),
+  command({
+    name: "rooms watch",
+    about: "join a room and print its events as they arrive",
+    details: "Misses no event when the connection breaks. With --json, each line is one event.",
+    example: "diminuendo rooms watch lobby --event message --all",
+    arguments: [ROOM],
+    options: {
+      event: { type: "string", value: "NAME", about: "print only these events; repeat it for several", multiple: true },
+      all: { type: "boolean", about: "begin with all events that the room stores" },
+      limit: { type: "string", value: "COUNT", about: "exit after this number of events", isCount: true },
+      ...COMMON,
+    },
+    async run({ args: [roomId], options, withSocket }) {
+      const { limit = Number.POSITIVE_INFINITY } = options;
+      const names = options.event;
+      const { JoinedRoom } = await import("../../typescript/src/index.ts");
+      return withSocket(async (client) => {
+        const start = options.all ? { afterSeq: 0 } : {};
+        const room = await JoinedRoom.join(client, roomId, { events: names.length === 0 ? ["*"] : names, ...start });
+        if (process.stderr.isTTY) process.stderr.write("Waiting for events. Press Ctrl-C to exit.\n");
+        return printEvents(room, limit, options.json);
+      });
+    },
+  }),
+];
 
 /** Prints events until there are `limit`, or the room is gone. */
-async function printEvents(room: JoinedRoom, limit: number, asJson: boolean): Promise<ExitCode> {
+async function printEvents(room: JoinedRoom, limit: number, asJson: boolean): Promise<Result> {
   const style = styleOf(process.stdout);
   const first = room.joined;
   let count = 0;
@@ -43,14 +59,13 @@ async function printEvents(room: JoinedRoom, limit: number, asJson: boolean): Pr
       if (item.joined !== first) process.stderr.write("Some events were removed before they could be read. All stored events follow.\n");
       continue;
     }
-    const written = asJson ? printable(JSON.stringify(item)) : eventLine(item, style);
-    if (!process.stdout.write(`${written}\n`)) await once(process.stdout, "drain");
+    await printEach(item, (event) => (asJson ? printable(JSON.stringify(event)) : eventLine(event, style)));
     if (++count < limit) continue;
     await room.leave();
-    return EXIT.done;
+    return {};
   }
   process.stderr.write("The room was deleted, or you may not see it any longer.\n");
-  return EXIT.failed;
+  return { exitCode: EXIT.failed };
 }
 
 /** Formats an event as one line, with its time in UTC. */

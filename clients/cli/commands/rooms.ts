@@ -1,83 +1,130 @@
-import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition, RoomSummary } from "../../typescript/src/index.ts";
-import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
+import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "../../typescript/src/index.ts";
+import { type Options, UsageError } from "../arguments.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
+import { EXIT } from "../exit-codes.ts";
 import { readJson } from "../json-file.ts";
-import { columns, print, printJson } from "../output.ts";
+import { columns } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const PAGE = 200;
 const TEXT_LENGTH = 200;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: RoomSummary[] = [];
-  for await (const room of restClient(line).rooms.list({ limit: PAGE })) found.push(room);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No rooms. Create one with: diminuendo rooms create\n");
-  else printRows([["ID", "PEOPLE", "VISIBILITY", "NAME"], ...found.map((room) => [room.id, sizeOf(room), room.visibility, room.name])]);
-  return EXIT.done;
-}
+const ROOM = { name: "ROOM" };
 
-export async function show(line: CommandLine): Promise<ExitCode> {
-  const { rooms } = restClient(line);
-  const roomId = line.argument(0);
-  const { body: room } = await rooms.read({ roomId });
-  const { body: present } = await rooms.participants({ roomId, limit: PAGE });
-  const { agents = [] } = present;
-  if (line.has("json")) {
-    printJson({ ...room, size: present.size, participants: present.items, agentStates: agents });
-    return EXIT.done;
-  }
-  const stateOf = ({ agentType }: RoomAgent) => agents.find((state) => state.agentType === agentType);
-  printRows([
-    ["Name", room.name],
-    ...rowsOf("Description", room.description === undefined ? [] : [room.description]),
-    ["Visibility", room.predefined ? `${room.visibility}, predefined` : room.visibility],
-    ["People", sizeOf({ ...room, size: present.size })],
-    ...rowsOf("Events", room.events.map(eventLine)),
-    ...rowsOf(
-      "Agents",
-      room.agents.flatMap((agent) => agentLines(agent, stateOf(agent))),
-    ),
-    ...rowsOf("Invited", room.members),
-    ...rowsOf(
-      "Present",
-      present.items.map(({ userId }) => userId),
-    ),
-  ]);
-  return EXIT.done;
-}
+const CREATE_OPTIONS = {
+  name: { type: "string", value: "NAME", about: "display name (default: the ID)" },
+  description: { type: "string", value: "TEXT", about: "purpose of the room" },
+  event: { type: "string", value: "NAME", about: "event that the room accepts; repeat it for several", multiple: true },
+  history: { type: "string", value: "COUNT", about: "number of events of each name that the room stores (default: none)", isCount: true },
+  "max-size": { type: "string", value: "COUNT", about: "maximum number of people (default: unlimited)", isCount: true },
+  private: { type: "boolean", about: "admit only those who are invited" },
+  file: { type: "string", value: "FILE", about: "JSON file with the fields of the room, for example schemas and agents" },
+  ...COMMON,
+} as const satisfies Options;
 
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).rooms.create({ body: newRoom(line) });
-  return report(line, body, `Created the room ${body.id}.`);
-}
-
-export async function deleteRoom(line: CommandLine): Promise<ExitCode> {
-  const roomId = line.argument(0);
-  if (!line.has("yes") && !(await isConfirmed(`Delete the room ${oneLine(roomId, TEXT_LENGTH)} with its events?`))) return EXIT.failed;
-  await restClient(line).rooms.delete({ roomId });
-  return report(line, { id: roomId, deleted: true }, "Deleted the room.");
-}
-
-export async function invite(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).rooms.invite({ roomId: line.argument(0), userId: line.argument(1) });
-  return report(line, body, "Invited the member.");
-}
-
-export async function uninvite(line: CommandLine): Promise<ExitCode> {
-  const invitation = { roomId: line.argument(0), userId: line.argument(1) };
-  await restClient(line).rooms.uninvite(invitation);
-  return report(line, { ...invitation, deleted: true }, "Withdrew the invitation.");
-}
+export const COMMANDS = [
+  command({
+    name: "rooms list",
+    about: "list the rooms that you may see",
+    example: "diminuendo rooms list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.rooms.list({ limit: PAGE }));
+      if (found.length === 0) return { json: found, note: "No rooms. Create one with: diminuendo rooms create" };
+      return {
+        json: found,
+        text: table([["ID", "PEOPLE", "VISIBILITY", "NAME"], ...found.map((room) => [room.id, sizeOf(room), room.visibility, room.name])]),
+      };
+    },
+  }),
+  command({
+    name: "rooms show",
+    about: "show a room with its events, agents and participants",
+    example: "diminuendo rooms show lobby",
+    arguments: [ROOM],
+    options: COMMON,
+    async run({ args: [roomId], rest }) {
+      const { rooms } = rest;
+      const { body: room } = await rooms.read({ roomId });
+      const { body: present } = await rooms.participants({ roomId, limit: PAGE });
+      const { agents = [] } = present;
+      const stateOf = ({ agentType }: RoomAgent) => agents.find((state) => state.agentType === agentType);
+      const text = table([
+        ["Name", room.name],
+        ...rowsOf("Description", room.description === undefined ? [] : [room.description]),
+        ["Visibility", room.predefined ? `${room.visibility}, predefined` : room.visibility],
+        ["People", sizeOf({ ...room, size: present.size })],
+        ...rowsOf("Events", room.events.map(eventLine)),
+        ...rowsOf(
+          "Agents",
+          room.agents.flatMap((agent) => agentLines(agent, stateOf(agent))),
+        ),
+        ...rowsOf("Invited", room.members),
+        ...rowsOf(
+          "Present",
+          present.items.map(({ userId }) => userId),
+        ),
+      ]);
+      return { json: { ...room, size: present.size, participants: present.items, agentStates: agents }, text };
+    },
+  }),
+  command({
+    name: "rooms create",
+    about: "create a room",
+    details: "Without --event and --file, the room accepts any event. Options replace the same fields of the file.",
+    example: "diminuendo rooms create lobby --name Lobby --event message --history 100",
+    arguments: [ROOM],
+    options: CREATE_OPTIONS,
+    async run({ args: [id], options, rest }) {
+      const { body } = await rest.rooms.create({ body: newRoom(id, options) });
+      return { json: body, note: `Created the room ${body.id}.` };
+    },
+  }),
+  command({
+    name: "rooms delete",
+    about: "delete a room with its events",
+    example: "diminuendo rooms delete lobby --yes",
+    arguments: [ROOM],
+    options: { yes: { type: "boolean", about: "do not ask" }, ...COMMON },
+    async run({ args: [roomId], options, rest }) {
+      if (!options.yes && !(await isConfirmed(`Delete the room ${oneLine(roomId, TEXT_LENGTH)} with its events?`)))
+        return { exitCode: EXIT.failed };
+      await rest.rooms.delete({ roomId });
+      return { json: { id: roomId, deleted: true }, note: "Deleted the room." };
+    },
+  }),
+  command({
+    name: "rooms invite",
+    about: "invite a member of the tenant to a room",
+    example: "diminuendo rooms invite lobby $ID",
+    arguments: [ROOM, { name: "USER" }],
+    options: COMMON,
+    async run({ args: [roomId, userId], rest }) {
+      const { body } = await rest.rooms.invite({ roomId, userId });
+      return { json: body, note: "Invited the member." };
+    },
+  }),
+  command({
+    name: "rooms uninvite",
+    about: "withdraw an invitation to a room",
+    example: "diminuendo rooms uninvite lobby $ID",
+    arguments: [ROOM, { name: "USER" }],
+    options: COMMON,
+    async run({ args: [roomId, userId], rest }) {
+      const invitation = { roomId, userId };
+      await rest.rooms.uninvite(invitation);
+      return { json: { ...invitation, deleted: true }, note: "Withdrew the invitation." };
+    },
+  }),
+];
 
 /** Returns the room that file and options describe. The gateway checks it. @throws UsageError */
-function newRoom(line: CommandLine): NewRoom {
-  const id = line.argument(0);
-  const [file, name, description] = [line.text("file"), line.text("name"), line.text("description")];
-  const [maxSize, limit, names] = [line.count("max-size"), line.count("history"), line.texts("event")];
+function newRoom(id: string, options: OptionValues<typeof CREATE_OPTIONS>): NewRoom {
+  const { file, name, description, "max-size": maxSize, history: limit, event: names } = options;
   const fields = file === undefined ? {} : readJson(file);
   if (typeof fields !== "object" || fields === null || Array.isArray(fields)) throw new UsageError(`${file} must contain a JSON object.`);
   if (limit !== undefined && names.length === 0 && "events" in fields) {
@@ -92,20 +139,14 @@ function newRoom(line: CommandLine): NewRoom {
     ...(name === undefined ? {} : { name }),
     ...(description === undefined ? {} : { description }),
     ...(maxSize === undefined ? {} : { maxSize }),
-    ...(line.has("private") ? { visibility: "private" } : {}),
+    ...(options.private ? { visibility: "private" } : {}),
     ...(events.length === 0 ? {} : { events }),
   };
 }
 
-function report(line: CommandLine, result: object, message: string): ExitCode {
-  if (line.has("json")) printJson(result);
-  else process.stderr.write(`${message}\n`);
-  return EXIT.done;
-}
-
-function printRows(rows: readonly (readonly string[])[]): void {
+function table(rows: readonly (readonly string[])[]): string {
   const safe = rows.map((row) => row.map((cell) => oneLine(cell, TEXT_LENGTH)));
-  print(columns(safe, process.stdout.columns));
+  return columns(safe, process.stdout.columns);
 }
 
 /** Returns a row for each line, of which the first has the heading. */

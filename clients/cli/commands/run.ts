@@ -1,49 +1,73 @@
 import { text as textOf } from "node:stream/consumers";
-import { type Attachment, DiminuendoClient } from "../../typescript/src/index.ts";
-import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { connect, unreachableFor } from "../connection.ts";
+import type { Attachment, DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
+import { type Options, UsageError } from "../arguments.ts";
+import { command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
 import { defaultAgent } from "../default-agent.ts";
-import type { ExitCode } from "../exit-codes.ts";
 import { type LocalFile, localFile, uploadLocalFile } from "../local-file.ts";
-import { connectionOf } from "../logins.ts";
 import { readRepository } from "../repository.ts";
-import { restClient } from "./rest-client.ts";
-import { ScriptedTurn } from "./scripted-turn.ts";
+import { COMMON, REPOSITORY_OPTION } from "../shared-options.ts";
 
 /** Time without a connection after which the command gives up, in ms. */
 const RECONNECT_TIMEOUT_MS = 60_000;
 
-/** Runs a turn. The agent's text goes to standard output as it arrives, everything else to standard error. */
-export async function run(line: CommandLine): Promise<ExitCode> {
-  const sessionId = line.text("session");
-  if (sessionId !== undefined && ["agent", "name", "project", "repository"].some((option) => line.text(option) !== undefined)) {
-    throw new UsageError("--agent, --name, --project and --repository apply only to new sessions. Omit them with --session.");
-  }
-  const isPiped = line.argument(0) === "-" || (line.argument(0) === "" && !process.stdin.isTTY);
-  const prompt = isPiped ? await textOf(process.stdin) : line.argument(0);
-  if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
-  const client = new DiminuendoClient(connectionOf(line.gateway));
-  try {
-    await connect(client, line.gateway.url);
-    const attachments = await upload(line);
-    const session = await client.join(sessionId ?? (await createSession(client, line)));
-    const options = { isJson: line.has("json"), approves: line.has("approve") };
-    const turn = new ScriptedTurn(client, session, options);
-    return await Promise.race([
-      turn.play(prompt, attachments.length === 0 ? {} : { attachments }),
-      unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),
-    ]);
-  } finally {
-    client.close();
-  }
-}
+const RUN_OPTIONS = {
+  session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
+  agent: {
+    type: "string",
+    value: "TYPE",
+    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
+  },
+  name: { type: "string", value: "NAME", about: "name of the new session" },
+  project: { type: "string", value: "ID", about: "project of the new session, whose agent and repository are the defaults" },
+  repository: REPOSITORY_OPTION,
+  attach: { type: "string", value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
+  approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
+  ...COMMON,
+} as const satisfies Options;
+
+export const COMMANDS = [
+  command({
+    name: "run",
+    about: "run one turn, and print what the agent answers",
+    example: 'diminuendo run "Write a greeting" --approve --json',
+    details:
+      "Standard output has the agent's text, standard error what it does. Without PROMPT, or with -, the prompt is read from " +
+      "standard input. Ctrl-C stops the turn. diminuendo --help lists the exit codes.",
+    arguments: [{ name: "PROMPT", isOptional: true }],
+    options: RUN_OPTIONS,
+    /** Runs a turn. The agent's text goes to standard output as it arrives, everything else to standard error. */
+    async run({ args: [given], options, rest, withSocket }) {
+      const sessionId = options.session;
+      if (
+        sessionId !== undefined &&
+        [options.agent, options.name, options.project, options.repository].some((value) => value !== undefined)
+      ) {
+        throw new UsageError("--agent, --name, --project and --repository apply only to new sessions. Omit them with --session.");
+      }
+      const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
+      const prompt = isPiped ? await textOf(process.stdin) : given;
+      if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
+      const [{ ScriptedTurn }, { unreachableFor }] = await Promise.all([import("./scripted-turn.ts"), import("../connection.ts")]);
+      return withSocket(async (client) => {
+        const attachments = await upload(rest, options.attach);
+        const session = await client.join(sessionId ?? (await createSession(client, rest, options)));
+        const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
+        const exitCode = await Promise.race([
+          turn.play(prompt, attachments.length === 0 ? {} : { attachments }),
+          unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),
+        ]);
+        return { exitCode };
+      });
+    },
+  }),
+];
 
 /** Creates the session that the options describe, and returns its ID. */
-async function createSession(client: DiminuendoClient, line: CommandLine): Promise<string> {
-  const [name, projectId, repository] = [line.text("name"), line.text("project"), line.text("repository")];
+async function createSession(client: DiminuendoClient, rest: RestClient, options: OptionValues<typeof RUN_OPTIONS>): Promise<string> {
+  const { name, project: projectId, repository } = options;
   const { session } = await client.createSession({
-    agentType: line.text("agent") ?? (await defaultAgent(restClient(line), projectId)),
+    agentType: options.agent ?? (await defaultAgent(rest, projectId)),
     ...(name === undefined ? {} : { name }),
     ...(projectId === undefined ? {} : { projectId }),
     ...(repository === undefined ? {} : { repository: readRepository(repository) }),
@@ -52,11 +76,8 @@ async function createSession(client: DiminuendoClient, line: CommandLine): Promi
 }
 
 /** Uploads the files to send with the prompt. @throws UsageError */
-async function upload(line: CommandLine): Promise<Attachment[]> {
-  const paths = line.texts("attach");
-  if (paths.length === 0) return [];
+async function upload(rest: RestClient, paths: readonly string[]): Promise<Attachment[]> {
   const files = await Promise.all(paths.map(fileAt));
-  const rest = restClient(line);
   const attachments: Attachment[] = [];
   for (const file of files) attachments.push({ fileId: (await uploadLocalFile(rest, file)).id });
   return attachments;

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MarkedText, RestClient, SearchHit, SearchPage } from "../../typescript/src/index.ts";
-import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { print, printJson, styleOf } from "../output.ts";
+import { type Options, UsageError } from "../arguments.ts";
+import { command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
+import { styleOf } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { harmless, type Style } from "../style.ts";
 import { timeOf } from "../time-option.ts";
-import { restClient } from "./rest-client.ts";
 
 type Request = Parameters<RestClient["search"]["find"]>[0];
 
@@ -16,25 +16,49 @@ const MAX_PAGE = 200;
 const ATTEMPTS = 120;
 const PAUSE_MS = 500;
 
-export async function search(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? DEFAULT_LIMIT;
-  const request = { ...requestOf(line, Date.now()), limit: Math.min(limit, MAX_PAGE) };
-  const rest = restClient(line);
-  const page = await completePage(rest, request);
-  const hits = [...page.items];
-  if (hits.length < limit && page.nextCursor !== null) {
-    for await (const hit of rest.search.find({ ...request, cursor: page.nextCursor })) if (hits.push(hit) === limit) break;
-  }
-  if (line.has("json")) printJson(hits);
-  else if (hits.length === 0) process.stderr.write("Nothing found.\n");
-  else {
-    print(hits.map((hit) => linesOf(hit, styleOf(process.stdout))).join("\n\n"));
-    const total = `${page.total}${page.truncated ? "+" : ""}`;
-    if (page.total > hits.length) process.stderr.write(`\n${hits.length} of ${total} results. Show more with --limit.\n`);
-  }
-  if (!page.complete) process.stderr.write("The index is not complete yet. Search again later for more results.\n");
-  return EXIT.done;
-}
+const SEARCH_OPTIONS = {
+  type: {
+    type: "string",
+    value: "TYPE",
+    about: "only results of this kind",
+    choices: ["session", "message", "file", "skill", "automation", "setting", "entry"],
+  },
+  session: { type: "string", value: "ID", about: "only in this session", isSession: true },
+  agent: { type: "string", value: "AGENT", about: "only in sessions and automations of this agent" },
+  project: { type: "string", value: "ID", about: "only in sessions and automations of this project" },
+  user: { type: "string", value: "USER", about: "only what this user wrote or created" },
+  from: { type: "string", value: "TIME", about: "earliest time, for example 2030-01-31 or 24h ago as 24h" },
+  to: { type: "string", value: "TIME", about: "time before which the results lie" },
+  limit: { type: "string", value: "COUNT", about: "maximum number of results (default: 10)", isCount: true },
+  ...COMMON,
+} as const satisfies Options;
+
+export const COMMANDS = [
+  command({
+    name: "search",
+    about: "find sessions, messages, files, skills, automations and settings",
+    details:
+      "All words have to occur, also as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. Times are UTC.",
+    example: "diminuendo search failed deploy --type message --from 7d",
+    arguments: [{ name: "WORDS", isRest: true }],
+    options: SEARCH_OPTIONS,
+    async run({ args, options, rest }) {
+      const { limit = DEFAULT_LIMIT } = options;
+      const request = { ...requestOf(args, options, Date.now()), limit: Math.min(limit, MAX_PAGE) };
+      const page = await completePage(rest, request);
+      const hits = [...page.items];
+      if (hits.length < limit && page.nextCursor !== null) {
+        for await (const hit of rest.search.find({ ...request, cursor: page.nextCursor })) if (hits.push(hit) === limit) break;
+      }
+      const warning = page.complete ? {} : { warning: "The index is not complete yet. Search again later for more results." };
+      if (hits.length === 0) return { json: hits, note: "Nothing found.", ...warning };
+      const text = hits.map((hit) => linesOf(hit, styleOf(process.stdout))).join("\n\n");
+      const total = `${page.total}${page.truncated ? "+" : ""}`;
+      const footer = page.total > hits.length ? { footer: `\n${hits.length} of ${total} results. Show more with --limit.` } : {};
+      return { json: hits, text, ...footer, ...warning };
+    },
+  }),
+];
 
 /** Returns the first page. Waits a while if the index is being built. */
 async function completePage(rest: RestClient, request: Request): Promise<SearchPage> {
@@ -47,17 +71,17 @@ async function completePage(rest: RestClient, request: Request): Promise<SearchP
 }
 
 /** @throws UsageError */
-function requestOf(line: CommandLine, now: number): Request {
-  const q = line.argumentsFrom(0).join(" ").trim();
+function requestOf(words: readonly string[], options: OptionValues<typeof SEARCH_OPTIONS>, now: number): Request {
+  const q = words.join(" ").trim();
   if (q === "") throw new UsageError("WORDS must not be empty.");
   const filters = {
-    type: line.text("type"),
-    sessionId: line.text("session"),
-    agentType: line.text("agent"),
-    projectId: line.text("project"),
-    userId: line.text("user"),
-    from: timeOf("from", line.text("from"), now),
-    to: timeOf("to", line.text("to"), now),
+    type: options.type,
+    sessionId: options.session,
+    agentType: options.agent,
+    projectId: options.project,
+    userId: options.user,
+    from: timeOf("from", options.from, now),
+    to: timeOf("to", options.to, now),
   };
   return { q, ...Object.fromEntries(Object.entries(filters).filter(([, value]) => value !== undefined)) };
 }

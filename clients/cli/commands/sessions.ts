@@ -3,13 +3,13 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import type { Session } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
+import { command } from "../command.ts";
 import { isConfirmed } from "../confirmation.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
+import { EXIT } from "../exit-codes.ts";
 import { history } from "../listings.ts";
-import { columns, print, printBody, printJson, styleOf } from "../output.ts";
+import { columns, printBody, styleOf } from "../output.ts";
+import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
@@ -18,21 +18,107 @@ const NAME_LENGTH = 80;
 const WITH_TIME = 96;
 const WITH_AGENT = 110;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? DEFAULT_LIMIT;
-  const query = line.text("search");
-  const found: Session[] = [];
-  const filter = { limit: Math.min(limit, 100), includeArchived: line.has("all"), ...(query === undefined ? {} : { query }) };
-  for await (const session of restClient(line).sessions.list(filter)) {
-    found.push(session);
-    if (found.length === limit) break;
-  }
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0)
-    process.stderr.write(query === undefined ? "No sessions. Create one with: diminuendo chat\n" : "No session found.\n");
-  else print(table(found, process.stdout.columns));
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "sessions list",
+    about: "list sessions, the most recently used first",
+    example: "diminuendo sessions list --limit 5",
+    options: {
+      search: { type: "string", value: "TEXT", about: "only sessions whose name contains each word of the text" },
+      all: { type: "boolean", about: "include archived sessions" },
+      limit: { type: "string", value: "COUNT", about: "maximum number of sessions (default: 20)", isCount: true },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { limit = DEFAULT_LIMIT } = options;
+      const query = options.search;
+      const found: Session[] = [];
+      const filter = { limit: Math.min(limit, 100), includeArchived: options.all, ...(query === undefined ? {} : { query }) };
+      for await (const session of rest.sessions.list(filter)) {
+        found.push(session);
+        if (found.length === limit) break;
+      }
+      if (found.length === 0)
+        return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
+      return { json: found, text: table(found, process.stdout.columns) };
+    },
+  }),
+  command({
+    name: "sessions show",
+    about: "show a session and its latest messages",
+    example: "diminuendo sessions show $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    async run({ args: [sessionId], rest }) {
+      const { body: session } = await rest.sessions.read({ sessionId });
+      const { body: page } = await rest.sessions.messages({ sessionId, limit: SHOWN_MESSAGES });
+      const style = styleOf(process.stdout);
+      const { inputTokens, outputTokens, cost } = session.usage;
+      const facts = columns([
+        ["Status", session.archived ? "archived" : session.status],
+        ["Agent", session.agentType],
+        ["Created", `${session.createdAt} by ${harmless(session.createdBy)}`],
+        ["Updated", session.updatedAt],
+        ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
+      ]);
+      const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${history(page.items, style)}`;
+      return { json: { ...session, messages: page.items }, text };
+    },
+  }),
+  command({
+    name: "sessions export",
+    about: "print the conversation, or all events",
+    example: "diminuendo sessions export $ID --output conversation.md",
+    arguments: [SESSION],
+    options: {
+      format: {
+        type: "string",
+        value: "FORMAT",
+        about: "markdown for the conversation, jsonl for all events (default: markdown)",
+        choices: ["markdown", "jsonl"],
+      },
+      ...OUTPUT_OPTION,
+      ...COMMON,
+      json: { type: "boolean", about: "same as --format jsonl" },
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const format = options.json ? "jsonl" : (options.format ?? "markdown");
+      const { body } = await rest.sessions.export({ sessionId, format });
+      const file = options.output;
+      if (file === undefined) await printBody(body);
+      else if (body.body !== null) await pipeline(Readable.fromWeb(body.body as ReadableStream), createWriteStream(file));
+      return {};
+    },
+  }),
+  command({
+    name: "sessions archive",
+    about: "archive a session: it accepts no turns and is hidden in lists",
+    example: "diminuendo sessions archive $ID",
+    arguments: [SESSION],
+    options: { undo: { type: "boolean", about: "unarchive it" }, ...COMMON },
+    async run({ args: [sessionId], options, rest }) {
+      const { sessions } = rest;
+      const input = { sessionId };
+      const { body } = await (options.undo ? sessions.unarchive(input) : sessions.archive(input));
+      return { json: body, note: `${options.undo ? "Unarchived" : "Archived"} ${oneLine(body.name, NAME_LENGTH)}.` };
+    },
+  }),
+  command({
+    name: "sessions delete",
+    about: "delete a session with its conversation and files",
+    example: "diminuendo sessions delete $ID --yes",
+    arguments: [SESSION],
+    options: { yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" }, ...COMMON },
+    async run({ args: [sessionId], options, rest }) {
+      const { sessions } = rest;
+      const { body } = await sessions.read({ sessionId });
+      const question = `Delete ${oneLine(body.name, NAME_LENGTH)}, with its conversation and files?`;
+      if (!options.yes && !(await isConfirmed(question))) return { exitCode: EXIT.failed };
+      await sessions.delete({ sessionId });
+      return { json: { id: sessionId, deleted: true }, note: `Deleted ${oneLine(body.name, NAME_LENGTH)}.` };
+    },
+  }),
+];
 
 /** Formats sessions, one in a line. Narrow terminals have fewer columns, so that there is room for the names. */
 function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): string {
@@ -47,59 +133,4 @@ function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): 
     rowOf(id, archived ? "archived" : status, updatedAt.slice(0, 16).replace("T", " "), agentType, oneLine(name, NAME_LENGTH)),
   );
   return columns([rowOf("ID", "STATUS", "UPDATED (UTC)", "AGENT", "NAME"), ...rows], width);
-}
-
-export async function show(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const sessionId = line.argument(0);
-  const { body: session } = await rest.sessions.read({ sessionId });
-  const { body: page } = await rest.sessions.messages({ sessionId, limit: SHOWN_MESSAGES });
-  if (line.has("json")) {
-    printJson({ ...session, messages: page.items });
-    return EXIT.done;
-  }
-  const style = styleOf(process.stdout);
-  const { inputTokens, outputTokens, cost } = session.usage;
-  print(style("bold", oneLine(session.name, NAME_LENGTH)));
-  print(
-    columns([
-      ["Status", session.archived ? "archived" : session.status],
-      ["Agent", session.agentType],
-      ["Created", `${session.createdAt} by ${harmless(session.createdBy)}`],
-      ["Updated", session.updatedAt],
-      ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
-    ]),
-  );
-  print(`\n${history(page.items, style)}`);
-  return EXIT.done;
-}
-
-export async function exportSession(line: CommandLine): Promise<ExitCode> {
-  const format = line.has("json") ? "jsonl" : line.text("format") === "jsonl" ? "jsonl" : "markdown";
-  const { body } = await restClient(line).sessions.export({ sessionId: line.argument(0), format });
-  const file = line.text("output");
-  if (file === undefined) await printBody(body);
-  else if (body.body !== null) await pipeline(Readable.fromWeb(body.body as ReadableStream), createWriteStream(file));
-  return EXIT.done;
-}
-
-export async function archive(line: CommandLine): Promise<ExitCode> {
-  const { sessions } = restClient(line);
-  const input = { sessionId: line.argument(0) };
-  const { body } = await (line.has("undo") ? sessions.unarchive(input) : sessions.archive(input));
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`${line.has("undo") ? "Unarchived" : "Archived"} ${oneLine(body.name, NAME_LENGTH)}.\n`);
-  return EXIT.done;
-}
-
-export async function deleteSession(line: CommandLine): Promise<ExitCode> {
-  const { sessions } = restClient(line);
-  const sessionId = line.argument(0);
-  const { body } = await sessions.read({ sessionId });
-  const question = `Delete ${oneLine(body.name, NAME_LENGTH)}, with its conversation and files?`;
-  if (!line.has("yes") && !(await isConfirmed(question))) return EXIT.failed;
-  await sessions.delete({ sessionId });
-  if (line.has("json")) printJson({ id: sessionId, deleted: true });
-  else process.stderr.write(`Deleted ${oneLine(body.name, NAME_LENGTH)}.\n`);
-  return EXIT.done;
 }

@@ -1,83 +1,126 @@
 import { openAsBlob } from "node:fs";
 import { access, readdir, stat } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import type { Skill } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { CommandError } from "../failure.ts";
-import { columns, print, printJson } from "../output.ts";
+import type { RestClient } from "../../typescript/src/index.ts";
+import type { Options } from "../arguments.ts";
+import { collect } from "../collect.ts";
+import { CommandError, command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
+
+type ScopeOptions = OptionValues<typeof SKILL_SCOPE_OPTIONS>;
 
 const TEXT_LENGTH = 80;
 const SKILL_FILE = "SKILL.md";
 /** Folder that is never part of a skill, and can be large. */
 const GIT_FOLDER = ".git";
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: Skill[] = [];
-  for await (const skill of restClient(line).skills.list(scopeOf(line))) found.push(skill);
-  const rows = found.map(({ name, enabled, enabledBy, description }) => [
-    name,
-    `${enabled ? "on" : "off"}${enabledBy === "tenant" ? "" : ` (${enabledBy})`}`,
-    oneLine(description, TEXT_LENGTH),
-  ]);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No skills. Add one with: diminuendo skills add FOLDER\n");
-  else print(columns([["NAME", "ENABLED", "DESCRIPTION"], ...rows], process.stdout.columns));
-  return EXIT.done;
+/** Options for the scope of a skill, which is the whole tenant without one. */
+const SKILL_SCOPE_OPTIONS = {
+  project: { type: "string", value: "ID", about: "only for this project" },
+  session: { type: "string", value: "ID", about: "only for this session", isSession: true },
+} as const satisfies Options;
+
+const SKILL = { name: "SKILL" };
+
+export const COMMANDS = [
+  command({
+    name: "skills list",
+    about: "list the skills of the tenant, and whether agents get them",
+    example: "diminuendo skills list",
+    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    async run({ options, rest }) {
+      const found = await collect(rest.skills.list(scopeOf(options)));
+      return listing(
+        found,
+        ["NAME", "ENABLED", "DESCRIPTION"],
+        ({ name, enabled, enabledBy, description }) => [
+          name,
+          `${enabled ? "on" : "off"}${enabledBy === "tenant" ? "" : ` (${enabledBy})`}`,
+          oneLine(description, TEXT_LENGTH),
+        ],
+        "No skills. Add one with: diminuendo skills add FOLDER",
+      );
+    },
+  }),
+  command({
+    name: "skills add",
+    about: "upload the folder of a skill, or a ZIP archive of it",
+    example: "diminuendo skills add ./release-notes",
+    arguments: [{ name: "PATH" }],
+    options: { replace: { type: "string", value: "SKILL", about: "replace the files of this skill" }, ...COMMON },
+    async run({ args: [path], options, rest }) {
+      const { skills } = rest;
+      const replaced = options.replace;
+      const body = await formOf(path);
+      const { body: skill } =
+        replaced === undefined ? await skills.create({ body }) : await skills.replace({ skillId: await idOf(rest, replaced), body });
+      if (replaced === undefined)
+        return { json: skill, note: `Added ${skill.name}. Agents get it after: diminuendo skills enable ${skill.name}` };
+      return { json: skill, note: `Replaced the files of ${skill.name}. Agents get them when they start the next time.` };
+    },
+  }),
+  command({
+    name: "skills remove",
+    about: "delete a skill",
+    example: "diminuendo skills remove release-notes",
+    arguments: [SKILL],
+    options: COMMON,
+    async run({ args: [name], rest }) {
+      await rest.skills.delete({ skillId: await idOf(rest, name) });
+      return { json: { name, deleted: true }, note: `Removed ${oneLine(name, TEXT_LENGTH)}.` };
+    },
+  }),
+  command({
+    name: "skills enable",
+    about: "give a skill to the agents of the tenant, a project or a session",
+    example: "diminuendo skills enable release-notes",
+    details: "Agents get it when they start the next time. The setting of a session precedes that of its project and of the tenant.",
+    arguments: [SKILL],
+    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    run({ args: [name], options, rest }) {
+      return change(rest, name, options, "enable");
+    },
+  }),
+  command({
+    name: "skills disable",
+    about: "take a skill from the agents of the tenant, a project or a session",
+    example: "diminuendo skills disable release-notes",
+    arguments: [SKILL],
+    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    run({ args: [name], options, rest }) {
+      return change(rest, name, options, "disable");
+    },
+  }),
+  command({
+    name: "skills reset",
+    about: "remove the setting of a project or session, so that the wider one applies",
+    example: "diminuendo skills reset release-notes --session 3f2b8c1e-6d4a-4f0b-9a57-2c1d7e8f9a10",
+    arguments: [SKILL],
+    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    run({ args: [name], options, rest }) {
+      return change(rest, name, options, "reset");
+    },
+  }),
+];
+
+async function change(rest: RestClient, name: string, options: ScopeOptions, action: "enable" | "disable" | "reset"): Promise<Result> {
+  const skillId = await idOf(rest, name);
+  const { body } = await rest.skills[action]({ skillId, body: scopeOf(options) });
+  const where = options.session !== undefined ? "session" : options.project !== undefined ? "project" : "tenant";
+  return { json: body, note: `${body.name} is ${body.enabled ? "enabled" : "disabled"} for the ${where}.` };
 }
 
-export async function add(line: CommandLine): Promise<ExitCode> {
-  const { skills } = restClient(line);
-  const replaced = line.text("replace");
-  const body = await formOf(line.argument(0));
-  const { body: skill } =
-    replaced === undefined ? await skills.create({ body }) : await skills.replace({ skillId: await idOf(line, replaced), body });
-  if (line.has("json")) printJson(skill);
-  else if (replaced !== undefined)
-    process.stderr.write(`Replaced the files of ${skill.name}. Agents get them when they start the next time.\n`);
-  else process.stderr.write(`Added ${skill.name}. Agents get it after: diminuendo skills enable ${skill.name}\n`);
-  return EXIT.done;
-}
-
-export async function remove(line: CommandLine): Promise<ExitCode> {
-  const name = line.argument(0);
-  await restClient(line).skills.delete({ skillId: await idOf(line, name) });
-  if (line.has("json")) printJson({ name, deleted: true });
-  else process.stderr.write(`Removed ${oneLine(name, TEXT_LENGTH)}.\n`);
-  return EXIT.done;
-}
-
-export function enable(line: CommandLine): Promise<ExitCode> {
-  return change(line, "enable");
-}
-
-export function disable(line: CommandLine): Promise<ExitCode> {
-  return change(line, "disable");
-}
-
-export function reset(line: CommandLine): Promise<ExitCode> {
-  return change(line, "reset");
-}
-
-async function change(line: CommandLine, action: "enable" | "disable" | "reset"): Promise<ExitCode> {
-  const skillId = await idOf(line, line.argument(0));
-  const { body } = await restClient(line).skills[action]({ skillId, body: scopeOf(line) });
-  const where = line.text("session") !== undefined ? "session" : line.text("project") !== undefined ? "project" : "tenant";
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`${body.name} is ${body.enabled ? "enabled" : "disabled"} for the ${where}.\n`);
-  return EXIT.done;
-}
-
-function scopeOf(line: CommandLine): { projectId?: string; sessionId?: string } {
-  const [projectId, sessionId] = [line.text("project"), line.text("session")];
+function scopeOf(options: ScopeOptions): { projectId?: string; sessionId?: string } {
+  const { project: projectId, session: sessionId } = options;
   return { ...(projectId === undefined ? {} : { projectId }), ...(sessionId === undefined ? {} : { sessionId }) };
 }
 
 /** Returns the ID of the skill with a name. @throws CommandError */
-async function idOf(line: CommandLine, name: string): Promise<string> {
-  for await (const skill of restClient(line).skills.list({ limit: 200 })) if (skill.name === name || skill.id === name) return skill.id;
+async function idOf(rest: RestClient, name: string): Promise<string> {
+  for await (const skill of rest.skills.list({ limit: 200 })) if (skill.name === name || skill.id === name) return skill.id;
   throw new CommandError(`There is no skill ${oneLine(name, TEXT_LENGTH)}. List the skills with: diminuendo skills list`);
 }
 

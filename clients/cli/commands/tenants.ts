@@ -1,82 +1,152 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { OwnerInvitation, Tenant, TenantPatch, TenantState } from "../../typescript/src/index.ts";
-import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
+import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "../../typescript/src/index.ts";
+import { type Options, UsageError } from "../arguments.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import type { OptionValues } from "../command-line.ts";
 import { askToConfirm } from "../confirmation.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import { columns, listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const TEXT_LENGTH = 2000;
 /** Interval at which the progress of a purge is read, in ms. */
 const PROGRESS_MS = 300;
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const state = line.text("state") as TenantState | undefined;
-  const found: Tenant[] = [];
-  for await (const tenant of restClient(line).tenants.list(state === undefined ? {} : { state })) found.push(tenant);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No tenants.\n");
-  else print(columns([["ID", "STATE", "MEMBERS", "SESSIONS", "NAME"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
-}
+const ID = [{ name: "ID" }] as const;
 
-export async function show(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).tenants.read({ tenantId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else print(columns(factsOf(body), process.stdout.columns));
-  return EXIT.done;
-}
+const DESCRIPTION = {
+  name: { type: "string", value: "NAME", about: "display name" },
+  note: { type: "string", value: "TEXT", about: "text that only operators see" },
+} as const satisfies Options;
 
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const { tenants } = restClient(line);
-  const { body: tenant } = await tenants.create({ body: { id: line.argument(0), ...descriptionOf(line) } });
-  if (!line.has("json")) process.stderr.write(`Created the tenant ${tenant.id}.\n`);
-  const { body: invitation } = await tenants.invite({ tenantId: tenant.id });
-  if (line.has("json")) printJson({ ...tenant, invitation });
-  else printLink(invitation);
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "tenants list",
+    about: "for operators: list the tenants of the gateway",
+    example: "diminuendo tenants list --state suspended",
+    options: {
+      state: {
+        type: "string",
+        value: "STATE",
+        about: "active, suspended, archived, purging or purged (default: all)",
+        choices: ["active", "suspended", "archived", "purging", "purged"],
+      },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { state } = options;
+      const found = await collect(rest.tenants.list(state === undefined ? {} : { state }));
+      return listing(found, ["ID", "STATE", "MEMBERS", "SESSIONS", "NAME"], rowOf, "No tenants.");
+    },
+  }),
+  command({
+    name: "tenants show",
+    about: "print a tenant with its totals and flags",
+    example: "diminuendo tenants show acme",
+    arguments: ID,
+    options: COMMON,
+    async run({ args: [tenantId], rest }) {
+      const { body } = await rest.tenants.read({ tenantId });
+      return { json: body, text: columns(factsOf(body), process.stdout.columns) };
+    },
+  }),
+  command({
+    name: "tenants create",
+    about: "create a tenant, and print the link for its first owner",
+    example: 'diminuendo tenants create acme --name "Acme Ltd."',
+    arguments: ID,
+    options: { ...DESCRIPTION, ...COMMON },
+    async run({ args: [id], options, rest }) {
+      const { tenants } = rest;
+      const { body: tenant } = await tenants.create({ body: { id, ...descriptionOf(options) } });
+      if (!options.json) process.stderr.write(`Created the tenant ${tenant.id}.\n`);
+      const { body: invitation } = await tenants.invite({ tenantId: tenant.id });
+      return { ...linkResult(invitation), json: { ...tenant, invitation } };
+    },
+  }),
+  command({
+    name: "tenants invite",
+    about: "print a new link for the first owner of a tenant without members",
+    example: "diminuendo tenants invite acme",
+    arguments: ID,
+    options: COMMON,
+    async run({ args: [tenantId], rest }) {
+      const { body } = await rest.tenants.invite({ tenantId });
+      return linkResult(body);
+    },
+  }),
+  command({
+    name: "tenants update",
+    about: "change the name or the note of a tenant",
+    example: 'diminuendo tenants update acme --note "Trial until March."',
+    arguments: ID,
+    options: { ...DESCRIPTION, ...COMMON },
+    async run({ args: [tenantId], options, rest }) {
+      const change = descriptionOf(options);
+      if (Object.keys(change).length === 0) throw new UsageError("Nothing to change. Give --name or --note.");
+      const { body } = await rest.tenants.update({ tenantId, body: change });
+      return { json: body, note: `Changed the tenant ${body.id}.` };
+    },
+  }),
+  command({
+    name: "tenants suspend",
+    about: "stop everything in a tenant until it is resumed",
+    example: "diminuendo tenants suspend acme",
+    arguments: ID,
+    options: COMMON,
+    run({ args: [tenantId], rest }) {
+      return move(rest, tenantId, "suspend", "Suspended");
+    },
+  }),
+  command({
+    name: "tenants resume",
+    about: "resume a suspended or archived tenant",
+    example: "diminuendo tenants resume acme",
+    arguments: ID,
+    options: COMMON,
+    run({ args: [tenantId], rest }) {
+      return move(rest, tenantId, "resume", "Resumed");
+    },
+  }),
+  command({
+    name: "tenants archive",
+    about: "close a tenant, and keep its data",
+    example: "diminuendo tenants archive acme",
+    arguments: ID,
+    options: COMMON,
+    run({ args: [tenantId], rest }) {
+      return move(rest, tenantId, "archive", "Archived");
+    },
+  }),
+  command({
+    name: "tenants purge",
+    about: "permanently remove all data of a tenant",
+    example: 'diminuendo tenants purge acme --name "Acme Ltd."',
+    details: "Asks for the name of the tenant, and waits until the data is gone. The purge continues if the command is interrupted.",
+    arguments: ID,
+    options: { name: { type: "string", value: "NAME", about: "name of the tenant, as a confirmation (default: ask)" }, ...COMMON },
+    async run({ args: [tenantId], options, rest }) {
+      const { tenants } = rest;
+      const name = options.name ?? (await askForName((await tenants.read({ tenantId })).body));
+      let { body: tenant } = await tenants.purge({ tenantId, body: { name } });
+      let reported = "";
+      while (tenant.purge !== undefined) {
+        const { step, error } = tenant.purge;
+        const failure = error === undefined ? reported : `The step ${step} failed, and is repeated. ${oneLine(error, TEXT_LENGTH)}\n`;
+        if (failure !== reported) process.stderr.write(failure);
+        reported = failure;
+        await delay(PROGRESS_MS);
+        ({ body: tenant } = await tenants.read({ tenantId }));
+      }
+      return { json: tenant, note: `Purged the tenant ${tenant.id}: ${totalsOf(tenant)}.` };
+    },
+  }),
+];
 
-export async function invite(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).tenants.invite({ tenantId: line.argument(0) });
-  if (line.has("json")) printJson(body);
-  else printLink(body);
-  return EXIT.done;
-}
-
-export async function update(line: CommandLine): Promise<ExitCode> {
-  const change = descriptionOf(line);
-  if (Object.keys(change).length === 0) throw new UsageError("Nothing to change. Give --name or --note.");
-  const { body } = await restClient(line).tenants.update({ tenantId: line.argument(0), body: change });
-  return report(line, body, `Changed the tenant ${body.id}.`);
-}
-
-export const suspend = (line: CommandLine) => move(line, "suspend", "Suspended");
-export const resume = (line: CommandLine) => move(line, "resume", "Resumed");
-export const archive = (line: CommandLine) => move(line, "archive", "Archived");
-
-export async function purge(line: CommandLine): Promise<ExitCode> {
-  const { tenants } = restClient(line);
-  const tenantId = line.argument(0);
-  const name = line.text("name") ?? (await askForName((await tenants.read({ tenantId })).body));
-  let { body: tenant } = await tenants.purge({ tenantId, body: { name } });
-  let reported = "";
-  while (tenant.purge !== undefined) {
-    const { step, error } = tenant.purge;
-    const failure = error === undefined ? reported : `The step ${step} failed, and is repeated. ${oneLine(error, TEXT_LENGTH)}\n`;
-    if (failure !== reported) process.stderr.write(failure);
-    reported = failure;
-    await delay(PROGRESS_MS);
-    ({ body: tenant } = await tenants.read({ tenantId }));
-  }
-  return report(line, tenant, `Purged the tenant ${tenant.id}: ${totalsOf(tenant)}.`);
-}
-
-async function move(line: CommandLine, action: "suspend" | "resume" | "archive", done: string): Promise<ExitCode> {
-  const { body } = await restClient(line).tenants[action]({ tenantId: line.argument(0) });
-  return report(line, body, `${done} the tenant ${body.id}.`);
+async function move(rest: RestClient, tenantId: string, action: "suspend" | "resume" | "archive", done: string): Promise<Result> {
+  const { body } = await rest.tenants[action]({ tenantId });
+  return { json: body, note: `${done} the tenant ${body.id}.` };
 }
 
 function askForName(tenant: Tenant): Promise<string> {
@@ -84,21 +154,14 @@ function askForName(tenant: Tenant): Promise<string> {
   return askToConfirm(`${warning}\nType its name, ${oneLine(tenant.name, TEXT_LENGTH)}, to confirm:`, "--name");
 }
 
-function descriptionOf(line: CommandLine): TenantPatch {
-  const [name, note] = [line.text("name"), line.text("note")];
+function descriptionOf({ name, note }: OptionValues<typeof DESCRIPTION>): TenantPatch {
   return { ...(name === undefined ? {} : { name }), ...(note === undefined ? {} : { note }) };
 }
 
-function report(line: CommandLine, tenant: Tenant, message: string): ExitCode {
-  if (line.has("json")) printJson(tenant);
-  else process.stderr.write(`${message}\n`);
-  return EXIT.done;
-}
-
-/** Prints a link to standard output, so that scripts can pass it on. */
-function printLink({ link, expiresAt }: OwnerInvitation): void {
-  process.stderr.write(`Pass this link on to the first owner. It works once, until ${timeOf(expiresAt)}.\n`);
-  print(link);
+/** Reports a link on standard output, so that scripts can pass it on. */
+function linkResult(invitation: OwnerInvitation): Result {
+  const { link, expiresAt } = invitation;
+  return { json: invitation, note: `Pass this link on to the first owner. It works once, until ${timeOf(expiresAt)}.`, text: link };
 }
 
 function rowOf({ id, state, totals, name }: Tenant): string[] {

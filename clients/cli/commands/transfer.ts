@@ -2,25 +2,19 @@ import { createHash } from "node:crypto";
 import { access, constants, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import {
-  ConnectionLostError,
-  type Export,
-  GatewayError,
-  type Import,
-  type RestClient,
-  type TransferProblem,
-  type UploadedFile,
-} from "../../typescript/src/index.ts";
+import type { Export, Import, RestClient, TransferProblem, UploadedFile } from "../../typescript/src/index.ts";
+import { ConnectionLostError, GatewayError } from "../../typescript/src/shared/errors.ts";
 import { sizeText } from "../../typescript/src/view/size-text.ts";
 import { isOpen, positionOf, summaryOf } from "../../typescript/src/view/transfer-text.ts";
 import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { CommandError, reasonOf } from "../failure.ts";
+import { collect } from "../collect.ts";
+import { CommandError, command } from "../command.ts";
+import { EXIT } from "../exit-codes.ts";
+import { reasonOf } from "../failure.ts";
 import { localFile, saveDownload, showProgress, uploadLocalFile } from "../local-file.ts";
-import { print, printJson, styleOf } from "../output.ts";
+import { type Result, styleOf } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { harmless } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const PAGE = { limit: 200 };
 /** Shortest and longest time between two requests for the progress, in ms. */
@@ -28,41 +22,72 @@ const POLL_MS = { first: 50, most: 1000 };
 /** Time for which the gateway may be unreachable, in ms. Its jobs continue after a restart. */
 const PATIENCE_MS = 120_000;
 
-export async function exportArchive(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const path = line.argument(0);
-  const sessionId = line.text("session");
-  if (sessionId !== undefined && line.has("sessions")) throw new UsageError("Use either --session or --sessions.");
-  await checkWritable(path);
-  const what = line.has("sessions") ? "sessions" : "tenant";
-  const { body } = await rest.exports.create({ body: sessionId === undefined ? { what } : { what: "session", sessionId } });
-  const ended = await follow(rest, body, async () => (await rest.exports.read({ exportId: body.id })).body);
-  if (ended === null) return EXIT.interrupted;
-  const { file } = ended;
-  if (file !== undefined) {
-    await download(rest, file, path);
-    await discard(rest, file);
-  }
-  const saved = file === undefined ? [] : [`Saved ${path} (${sizeText(file.size)}).`];
-  return printResult(ended, rest.exports.problems({ exportId: ended.id, ...PAGE }), saved, line);
-}
-
-export async function importArchive(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const local = await localFile(line.argument(0));
-  if (local === null) throw new CommandError(`There is no file ${line.argument(0)}. Give a ZIP archive, or conversations.json.`);
-  const agentType = line.text("agent");
-  const options = { dryRun: line.has("dry-run"), copyExisting: line.has("copy"), ...(agentType === undefined ? {} : { agentType }) };
-  const file = await uploadLocalFile(rest, local, { purpose: "import" });
-  const { body } = await rest.imports.create({ body: { fileId: file.id, ...options } }).catch(async (error: unknown) => {
-    await discard(rest, file);
-    throw error;
-  });
-  const ended = await follow(rest, body, async () => (await rest.imports.read({ importId: body.id })).body);
-  await discard(rest, file);
-  if (ended === null) return EXIT.interrupted;
-  return printResult(ended, rest.imports.problems({ importId: ended.id, ...PAGE }), nextSteps(ended), line);
-}
+export const COMMANDS = [
+  command({
+    name: "export",
+    about: "write the tenant, or sessions, to a ZIP archive",
+    details:
+      "The archive has sessions with their files, projects, uploads, skills, automations, settings, roles and rooms, but no credentials. " +
+      "The exit code is 1 if something was left out because of an error.",
+    example: "diminuendo export tenant.zip",
+    arguments: [{ name: "FILE" }],
+    options: {
+      sessions: { type: "boolean", about: "export only the sessions" },
+      session: { type: "string", value: "ID", about: "export only this session", isSession: true },
+      ...COMMON,
+    },
+    async run({ args: [path], options, rest }) {
+      const sessionId = options.session;
+      if (sessionId !== undefined && options.sessions) throw new UsageError("Use either --session or --sessions.");
+      await checkWritable(path);
+      const what = options.sessions ? "sessions" : "tenant";
+      const { body } = await rest.exports.create({ body: sessionId === undefined ? { what } : { what: "session", sessionId } });
+      const ended = await follow(rest, body, async () => (await rest.exports.read({ exportId: body.id })).body);
+      if (ended === null) return { exitCode: EXIT.interrupted };
+      const { file } = ended;
+      if (file !== undefined) {
+        await download(rest, file, path);
+        await discard(rest, file);
+      }
+      const saved = file === undefined ? [] : [`Saved ${path} (${sizeText(file.size)}).`];
+      return resultOf(ended, rest.exports.problems({ exportId: ended.id, ...PAGE }), saved);
+    },
+  }),
+  command({
+    name: "import",
+    about: "add an archive, or conversations of ChatGPT or Claude, to the tenant",
+    details:
+      "It adds what the tenant lacks and replaces nothing, so it can be repeated. FILE is a ZIP archive or conversations.json. " +
+      "The exit code is 1 if something was left out because of an error.",
+    example: "diminuendo import tenant.zip --dry-run",
+    arguments: [{ name: "FILE" }],
+    options: {
+      "dry-run": { type: "boolean", about: "name each bad entry, and change nothing" },
+      copy: { type: "boolean", about: "import sessions again that the tenant has already" },
+      agent: {
+        type: "string",
+        value: "TYPE",
+        about: "agent that continues conversations of other products (default: that of the gateway)",
+      },
+      ...COMMON,
+    },
+    async run({ args: [path], options, rest }) {
+      const local = await localFile(path);
+      if (local === null) throw new CommandError(`There is no file ${path}. Give a ZIP archive, or conversations.json.`);
+      const agentType = options.agent;
+      const settings = { dryRun: options["dry-run"], copyExisting: options.copy, ...(agentType === undefined ? {} : { agentType }) };
+      const file = await uploadLocalFile(rest, local, { purpose: "import" });
+      const { body } = await rest.imports.create({ body: { fileId: file.id, ...settings } }).catch(async (error: unknown) => {
+        await discard(rest, file);
+        throw error;
+      });
+      const ended = await follow(rest, body, async () => (await rest.imports.read({ importId: body.id })).body);
+      await discard(rest, file);
+      if (ended === null) return { exitCode: EXIT.interrupted };
+      return resultOf(ended, rest.imports.problems({ importId: ended.id, ...PAGE }), nextSteps(ended));
+    },
+  }),
+];
 
 /** Shows the progress of a job until it has ended. Ctrl-C cancels it, and the result is null. */
 async function follow<View extends Export | Import>(rest: RestClient, begun: View, read: () => Promise<View>): Promise<View | null> {
@@ -137,29 +162,20 @@ async function discard(rest: RestClient, { id: fileId }: UploadedFile): Promise<
   });
 }
 
-async function printResult(ended: Export | Import, pages: AsyncIterable<TransferProblem>, notes: readonly string[], line: CommandLine) {
-  const problems: TransferProblem[] = [];
-  for await (const problem of pages) problems.push(problem);
+async function resultOf(ended: Export | Import, pages: AsyncIterable<TransferProblem>, notes: readonly string[]): Promise<Result> {
+  const problems = await collect(pages);
   const { state, report, error = "The job was cancelled." } = ended;
-  const code = state === "done" && report?.errors === 0 ? EXIT.done : EXIT.failed;
-  if (line.has("json")) {
-    printJson({ ...ended, problems });
-    return code;
-  }
+  const result = { json: { ...ended, problems }, exitCode: state === "done" && report?.errors === 0 ? EXIT.done : EXIT.failed };
   const style = styleOf(process.stdout);
-  for (const problem of problems) {
+  const lines = problems.map((problem) => {
     const severity = style(problem.severity === "error" ? "red" : "yellow", problem.severity);
-    print(`${severity} ${harmless(`${positionOf(problem)}: ${problem.message}`)}`);
-  }
-  if (report === undefined) {
-    process.stderr.write(`${harmless(error)}\n`);
-    return code;
-  }
+    return `${severity} ${harmless(`${positionOf(problem)}: ${problem.message}`)}`;
+  });
+  if (report === undefined) return { ...result, ...(lines.length === 0 ? {} : { text: lines.join("\n") }), footer: harmless(error) };
   const unlisted = report.errors + report.warnings - problems.length;
-  if (unlisted > 0) print(`${unlisted} further problems are not listed.`);
+  if (unlisted > 0) lines.push(`${unlisted} further problems are not listed.`);
   const hash = report.contentHash === undefined ? [] : [`Content hash: ${report.contentHash}`];
-  for (const text of [...summaryOf(ended), ...hash, ...notes]) print(harmless(text));
-  return code;
+  return { ...result, text: [...lines, ...[...summaryOf(ended), ...hash, ...notes].map((text) => harmless(text))].join("\n") };
 }
 
 /** Returns what an import leaves to its caller. */

@@ -1,13 +1,13 @@
-import { type RestClient, RestError } from "../../typescript/src/index.ts";
+import type { RestClient, ResumableUpload, UploadedFile } from "../../typescript/src/index.ts";
+import { GatewayError } from "../../typescript/src/shared/errors.ts";
 import { sizeText } from "../../typescript/src/view/size-text.ts";
 import { UsageError } from "../arguments.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { CommandError } from "../failure.ts";
+import { collect } from "../collect.ts";
+import { CommandError, command } from "../command.ts";
 import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";
-import { columns, print, printBody, printJson } from "../output.ts";
+import { columns, listing, printBody } from "../output.ts";
+import { COMMON, OUTPUT_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const NAME_LENGTH = 255;
 const ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
@@ -17,92 +17,133 @@ const LINK_MINUTES = 60;
 /** A file or an unfinished upload. */
 type Named = { readonly id: string; readonly name: string };
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const deleted = line.has("deleted");
-  if (deleted && line.has("unfinished")) throw new UsageError("Use either --deleted or --unfinished.");
-  const found = await (line.has("unfinished")
-    ? all(rest.uploads.list({ ...PAGE, all: line.has("all") }))
-    : all(rest.files.list({ ...PAGE, deleted })));
-  const rows = found.map((file) => [
-    file.id,
-    "offset" in file ? `${sizeText(file.offset)} of ${sizeText(file.size)}` : sizeText(file.size),
-    file.createdAt.slice(0, 10),
-    file.expiresAt?.slice(0, 10) ?? "never",
-    oneLine(file.name, NAME_LENGTH),
-  ]);
-  if (line.has("json")) printJson(found);
-  else if (found.length > 0) print(columns([["ID", "SIZE", "UPLOADED", "EXPIRES", "NAME"], ...rows], process.stdout.columns));
-  else process.stderr.write(deleted || line.has("unfinished") ? "None.\n" : "No files. Add one with: diminuendo uploads add PATH\n");
-  return EXIT.done;
-}
+const FILE = { name: "NAME|ID" };
 
-export async function add(line: CommandLine): Promise<ExitCode> {
-  const path = line.argument(0);
-  const local = await localFile(path);
-  if (local === null) throw new CommandError(`There is no file ${oneLine(path, NAME_LENGTH)}.`);
-  const file = await uploadLocalFile(restClient(line), local, { keep: true, name: line.text("name") ?? local.name });
-  if (line.has("json")) printJson(file);
-  else print(file.id);
-  return EXIT.done;
-}
-
-export async function get(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const { body: response } = await rest.files.content({ fileId: await idOf(line, rest.files.list(PAGE)) });
-  const output = line.text("output");
-  if (output !== undefined) await saveDownload((response.body ?? []) as AsyncIterable<Uint8Array>, output);
-  else if (!process.stdout.isTTY || response.headers.get("content-type")?.startsWith("text/")) await printBody(response);
-  else {
-    await response.body?.cancel();
-    throw new CommandError("The file is not text. Write it to a file with --output FILE.");
-  }
-  return EXIT.done;
-}
-
-export async function link(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const minutes = line.count("minutes");
-  if (minutes !== undefined && minutes > LINK_MINUTES) throw new UsageError(`--minutes must be at most ${LINK_MINUTES}.`);
-  const fileId = await idOf(line, rest.files.list(PAGE));
-  const { body } = await rest.files.sign({ fileId, body: minutes === undefined ? {} : { expiresInSeconds: minutes * 60 } });
-  if (line.has("json")) printJson(body);
-  else print(body.url);
-  return EXIT.done;
-}
-
-export async function remove(line: CommandLine): Promise<ExitCode> {
-  const rest = restClient(line);
-  const permanent = line.has("permanent");
-  const deleted = permanent ? [rest.files.list({ ...PAGE, deleted: true })] : [];
-  const id = await idOf(line, rest.files.list(PAGE), ...deleted, rest.uploads.list(PAGE));
-  const outcome = await deleteFileOrUpload(rest, id, permanent);
-  if (line.has("json")) printJson({ id, deleted: true });
-  else process.stderr.write(`${outcome}\n`);
-  return EXIT.done;
-}
-
-export async function restore(line: CommandLine): Promise<ExitCode> {
-  const { files } = restClient(line);
-  const { body } = await files.restore({ fileId: await idOf(line, files.list({ ...PAGE, deleted: true })) });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`Restored ${oneLine(body.name, NAME_LENGTH)}.\n`);
-  return EXIT.done;
-}
-
-export async function usage(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).files.usage();
-  const { usedBytes, quotaBytes, deletedBytes, reservedBytes, files } = body;
-  const rows = [
-    ["Used", `${sizeText(usedBytes)} of ${sizeText(quotaBytes)}`],
-    [`Files (${files})`, sizeText(usedBytes - deletedBytes - reservedBytes)],
-    ["Deleted files", sizeText(deletedBytes)],
-    ["Unfinished uploads", sizeText(reservedBytes)],
-  ];
-  if (line.has("json")) printJson(body);
-  else print(columns(rows));
-  return EXIT.done;
-}
+export const COMMANDS = [
+  command({
+    name: "uploads list",
+    about: "list the uploaded files of the tenant",
+    example: "diminuendo uploads list --deleted",
+    options: {
+      deleted: { type: "boolean", about: "list the deleted files that you can restore" },
+      unfinished: { type: "boolean", about: "list your unfinished uploads" },
+      all: { type: "boolean", about: "with --unfinished, those of all users" },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { deleted } = options;
+      if (deleted && options.unfinished) throw new UsageError("Use either --deleted or --unfinished.");
+      const found: (UploadedFile | ResumableUpload)[] = await (options.unfinished
+        ? collect(rest.uploads.list({ ...PAGE, all: options.all }))
+        : collect(rest.files.list({ ...PAGE, deleted })));
+      return listing(
+        found,
+        ["ID", "SIZE", "UPLOADED", "EXPIRES", "NAME"],
+        (file) => [
+          file.id,
+          "offset" in file ? `${sizeText(file.offset)} of ${sizeText(file.size)}` : sizeText(file.size),
+          file.createdAt.slice(0, 10),
+          file.expiresAt?.slice(0, 10) ?? "never",
+          oneLine(file.name, NAME_LENGTH),
+        ],
+        deleted || options.unfinished ? "None." : "No files. Add one with: diminuendo uploads add PATH",
+      );
+    },
+  }),
+  command({
+    name: "uploads add",
+    about: "upload a file, and print its ID",
+    details: "The file stays until somebody deletes it. If the upload is interrupted, the same command continues it.",
+    example: "diminuendo uploads add report.pdf",
+    arguments: [{ name: "PATH" }],
+    options: { name: { type: "string", value: "NAME", about: "name of the file at the gateway" }, ...COMMON },
+    async run({ args: [path], options, rest }) {
+      const local = await localFile(path);
+      if (local === null) throw new CommandError(`There is no file ${oneLine(path, NAME_LENGTH)}.`);
+      const file = await uploadLocalFile(rest, local, { keep: true, name: options.name ?? local.name });
+      return { json: file, text: file.id };
+    },
+  }),
+  command({
+    name: "uploads get",
+    about: "download an uploaded file",
+    example: "diminuendo uploads get report.pdf --output copy.pdf",
+    arguments: [FILE],
+    options: { ...OUTPUT_OPTION, ...COMMON },
+    async run({ args: [name], options, rest }) {
+      const { body: response } = await rest.files.content({ fileId: await idOf(name, rest.files.list(PAGE)) });
+      const { output } = options;
+      if (output !== undefined) await saveDownload((response.body ?? []) as AsyncIterable<Uint8Array>, output);
+      else if (!process.stdout.isTTY || response.headers.get("content-type")?.startsWith("text/")) await printBody(response);
+      else {
+        await response.body?.cancel();
+        throw new CommandError("The file is not text. Write it to a file with --output FILE.");
+      }
+      return {};
+    },
+  }),
+  command({
+    name: "uploads link",
+    about: "print a link by which anybody can download a file for a while",
+    example: "diminuendo uploads link report.pdf --minutes 60",
+    arguments: [FILE],
+    options: {
+      minutes: { type: "string", value: "COUNT", about: "time until the link expires, at most 60 (default: 5)", isCount: true },
+      ...COMMON,
+    },
+    async run({ args: [name], options, rest }) {
+      const { minutes } = options;
+      if (minutes !== undefined && minutes > LINK_MINUTES) throw new UsageError(`--minutes must be at most ${LINK_MINUTES}.`);
+      const fileId = await idOf(name, rest.files.list(PAGE));
+      const { body } = await rest.files.sign({ fileId, body: minutes === undefined ? {} : { expiresInSeconds: minutes * 60 } });
+      return { json: body, text: body.url };
+    },
+  }),
+  command({
+    name: "uploads delete",
+    about: "delete an uploaded file, or discard an unfinished upload",
+    details: "A deleted file can be restored for 7 days, and counts against the quota until then.",
+    example: "diminuendo uploads delete report.pdf",
+    arguments: [FILE],
+    options: { permanent: { type: "boolean", about: "remove it at once, also if it is deleted already" }, ...COMMON },
+    async run({ args: [name], options, rest }) {
+      const { permanent } = options;
+      const deleted = permanent ? [rest.files.list({ ...PAGE, deleted: true })] : [];
+      const id = await idOf(name, rest.files.list(PAGE), ...deleted, rest.uploads.list(PAGE));
+      const outcome = await deleteFileOrUpload(rest, id, permanent);
+      return { json: { id, deleted: true }, note: `${outcome}` };
+    },
+  }),
+  command({
+    name: "uploads restore",
+    about: "restore a deleted file",
+    example: "diminuendo uploads restore report.pdf",
+    arguments: [FILE],
+    options: COMMON,
+    async run({ args: [name], rest }) {
+      const { files } = rest;
+      const { body } = await files.restore({ fileId: await idOf(name, files.list({ ...PAGE, deleted: true })) });
+      return { json: body, note: `Restored ${oneLine(body.name, NAME_LENGTH)}.` };
+    },
+  }),
+  command({
+    name: "uploads usage",
+    about: "show how much of the quota for files is used",
+    example: "diminuendo uploads usage",
+    options: COMMON,
+    async run({ rest }) {
+      const { body } = await rest.files.usage();
+      const { usedBytes, quotaBytes, deletedBytes, reservedBytes, files } = body;
+      const rows = [
+        ["Used", `${sizeText(usedBytes)} of ${sizeText(quotaBytes)}`],
+        [`Files (${files})`, sizeText(usedBytes - deletedBytes - reservedBytes)],
+        ["Deleted files", sizeText(deletedBytes)],
+        ["Unfinished uploads", sizeText(reservedBytes)],
+      ];
+      return { json: body, text: columns(rows) };
+    },
+  }),
+];
 
 /** Returns a sentence about what was deleted. */
 async function deleteFileOrUpload(rest: RestClient, id: string, permanent: boolean): Promise<string> {
@@ -110,28 +151,21 @@ async function deleteFileOrUpload(rest: RestClient, id: string, permanent: boole
     await rest.files.delete({ fileId: id, permanent });
     return permanent ? "Removed the file permanently." : `Deleted the file. Restore it with: diminuendo uploads restore ${id}`;
   } catch (error) {
-    if (!(error instanceof RestError && error.code === "FILE_NOT_FOUND")) throw error;
+    if (!(error instanceof GatewayError && error.code === "FILE_NOT_FOUND")) throw error;
     await rest.uploads.delete({ uploadId: id }).catch((other: unknown) => {
-      throw other instanceof RestError && other.code === "NOT_FOUND" ? error : other;
+      throw other instanceof GatewayError && other.code === "NOT_FOUND" ? error : other;
     });
     return "Discarded the upload.";
   }
 }
 
-/** Returns the ID that the first argument names. @throws CommandError unless exactly one item of the lists has the name */
-async function idOf(line: CommandLine, ...lists: AsyncIterable<Named>[]): Promise<string> {
-  const given = line.argument(0);
+/** Returns the ID that a name or ID stands for. @throws CommandError unless exactly one item of the lists has the name */
+async function idOf(given: string, ...lists: AsyncIterable<Named>[]): Promise<string> {
   if (ID.test(given)) return given;
-  const found = (await Promise.all(lists.map(all))).flat().filter(({ name }) => name === given.normalize("NFC"));
+  const found = (await Promise.all(lists.map((list) => collect(list)))).flat().filter(({ name }) => name === given.normalize("NFC"));
   const [first, second] = found;
   const name = oneLine(given, NAME_LENGTH);
   if (first === undefined) throw new CommandError(`There is no such file: ${name}. List the files with: diminuendo uploads list`);
   if (second === undefined) return first.id;
   throw new CommandError(`${found.length} files are named ${name}. Use an ID, newest first:\n${found.map(({ id }) => id).join("\n")}`);
-}
-
-async function all<Item>(pages: AsyncIterable<Item>): Promise<Item[]> {
-  const items: Item[] = [];
-  for await (const item of pages) items.push(item);
-  return items;
 }

@@ -1,96 +1,148 @@
-import type { Webhook, WebhookDelivery, WebhookDeliveryState } from "../../typescript/src/index.ts";
-import type { CommandLine } from "../command-line.ts";
-import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { columns, print, printJson } from "../output.ts";
+import type { RestClient, Webhook, WebhookDelivery } from "../../typescript/src/index.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { EXIT } from "../exit-codes.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
-import { restClient } from "./rest-client.ts";
 
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
 const TEXT_LENGTH = 200;
+const STORE_SECRET = "Store this secret now. It is not shown again.";
 
-export async function list(line: CommandLine): Promise<ExitCode> {
-  const found: Webhook[] = [];
-  for await (const webhook of restClient(line).webhooks.list()) found.push(webhook);
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No webhooks. Create one with: diminuendo webhooks create\n");
-  else print(columns([["ID", "STATE", "TYPES", "URL"], ...found.map(rowOf)], process.stdout.columns));
-  return EXIT.done;
+export const COMMANDS = [
+  command({
+    name: "webhooks list",
+    about: "list the webhooks of the tenant",
+    example: "diminuendo webhooks list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.webhooks.list());
+      return listing(found, ["ID", "STATE", "TYPES", "URL"], rowOf, "No webhooks. Create one with: diminuendo webhooks create");
+    },
+  }),
+  command({
+    name: "webhooks create",
+    about: "send entries of the journal to a URL, and print the secret that verifies them",
+    example: "diminuendo webhooks create https://hooks.acme.example/agents --type turn.failed --type question.asked",
+    arguments: [{ name: "URL" }],
+    options: {
+      type: {
+        type: "string",
+        value: "TYPE",
+        about: "prefix of the types of entries, for example turn. or turn.failed; repeat it for several",
+        multiple: true,
+      },
+      description: { type: "string", value: "TEXT", about: "purpose of the webhook" },
+      ...COMMON,
+    },
+    async run({ args: [url], options, rest }) {
+      const { description } = options;
+      const { body } = await rest.webhooks.create({
+        body: { url, types: options.type, ...(description === undefined ? {} : { description }) },
+      });
+      return { json: body, note: `Created the webhook ${body.id}.\n${STORE_SECRET}`, text: body.secret };
+    },
+  }),
+  command({
+    name: "webhooks test",
+    about: "send a test to a webhook, and print the result",
+    example: "diminuendo webhooks test $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [webhookId], rest }) {
+      const { body } = await rest.webhooks.test({ webhookId });
+      return lastAttempt(body);
+    },
+  }),
+  command({
+    name: "webhooks deliveries",
+    about: "list what was sent to a webhook, newest first",
+    example: "diminuendo webhooks deliveries $ID --state failed",
+    arguments: [{ name: "ID" }],
+    options: {
+      state: {
+        type: "string",
+        value: "STATE",
+        about: "pending, succeeded, failed or cancelled (default: all)",
+        choices: ["pending", "succeeded", "failed", "cancelled"],
+      },
+      limit: { type: "string", value: "COUNT", about: "maximum number of deliveries (default: 20)", isCount: true },
+      ...COMMON,
+    },
+    async run({ args: [webhookId], options, rest }) {
+      const { limit = DEFAULT_LIMIT, state } = options;
+      const request = { webhookId, limit: Math.min(limit, MAX_PAGE), ...(state === undefined ? {} : { state }) };
+      const found = await collect(rest.webhooks.listDeliveries(request), limit);
+      return listing(found, ["ID", "STATE", "TYPE", "ADDED (UTC)", "LAST ATTEMPT"], deliveryRow, "No deliveries.");
+    },
+  }),
+  command({
+    name: "webhooks redeliver",
+    about: "send a delivery again, and print the result",
+    example: "diminuendo webhooks redeliver $ID 0195893a-6f2c-7b1e-8d43-5a9c1e7f2b60",
+    arguments: [{ name: "ID" }, { name: "DELIVERY" }],
+    options: COMMON,
+    async run({ args: [webhookId, deliveryId], rest }) {
+      const { body } = await rest.webhooks.redeliver({ webhookId, deliveryId });
+      return lastAttempt(body);
+    },
+  }),
+  command({
+    name: "webhooks rotate",
+    about: "replace the secret of a webhook, and print the new one",
+    example: "diminuendo webhooks rotate $ID",
+    details: "For 24 hours, deliveries are signed with the old secret, too.",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [webhookId], rest }) {
+      const { body } = await rest.webhooks.rotateSecret({ webhookId });
+      return { json: body, note: STORE_SECRET, text: body.secret };
+    },
+  }),
+  command({
+    name: "webhooks enable",
+    about: "send new entries to a disabled webhook again",
+    example: "diminuendo webhooks enable $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    run({ args: [webhookId], rest }) {
+      return change(rest, webhookId, true);
+    },
+  }),
+  command({
+    name: "webhooks disable",
+    about: "send nothing more to a webhook",
+    example: "diminuendo webhooks disable $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    run({ args: [webhookId], rest }) {
+      return change(rest, webhookId, false);
+    },
+  }),
+  command({
+    name: "webhooks delete",
+    about: "delete a webhook with its deliveries",
+    example: "diminuendo webhooks delete $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [webhookId], rest }) {
+      await rest.webhooks.delete({ webhookId });
+      return { json: { id: webhookId, deleted: true }, note: "Deleted the webhook." };
+    },
+  }),
+];
+
+async function change(rest: RestClient, webhookId: string, enabled: boolean): Promise<Result> {
+  const { body } = await rest.webhooks.update({ webhookId, body: { enabled } });
+  return { json: body, note: `${enabled ? "Enabled" : "Disabled"} the webhook.` };
 }
 
-export async function create(line: CommandLine): Promise<ExitCode> {
-  const description = line.text("description");
-  const { body } = await restClient(line).webhooks.create({
-    body: { url: line.argument(0), types: line.texts("type"), ...(description === undefined ? {} : { description }) },
-  });
-  if (!line.has("json")) process.stderr.write(`Created the webhook ${body.id}.\n`);
-  return printSecret(body, line);
-}
-
-export async function rotate(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).webhooks.rotateSecret({ webhookId: line.argument(0) });
-  return printSecret(body, line);
-}
-
-export const enable = (line: CommandLine) => change(line, true);
-export const disable = (line: CommandLine) => change(line, false);
-
-export async function deleteWebhook(line: CommandLine): Promise<ExitCode> {
-  const webhookId = line.argument(0);
-  await restClient(line).webhooks.delete({ webhookId });
-  if (line.has("json")) printJson({ id: webhookId, deleted: true });
-  else process.stderr.write("Deleted the webhook.\n");
-  return EXIT.done;
-}
-
-export async function test(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).webhooks.test({ webhookId: line.argument(0) });
-  return printResult(body, line);
-}
-
-export async function deliveries(line: CommandLine): Promise<ExitCode> {
-  const limit = line.count("limit") ?? DEFAULT_LIMIT;
-  const state = line.text("state") as WebhookDeliveryState | undefined;
-  const request = { webhookId: line.argument(0), limit: Math.min(limit, MAX_PAGE), ...(state === undefined ? {} : { state }) };
-  const found: WebhookDelivery[] = [];
-  for await (const delivery of restClient(line).webhooks.listDeliveries(request)) {
-    found.push(delivery);
-    if (found.length === limit) break;
-  }
-  if (line.has("json")) printJson(found);
-  else if (found.length === 0) process.stderr.write("No deliveries.\n");
-  else print(columns([["ID", "STATE", "TYPE", "ADDED (UTC)", "LAST ATTEMPT"], ...found.map(deliveryRow)], process.stdout.columns));
-  return EXIT.done;
-}
-
-export async function redeliver(line: CommandLine): Promise<ExitCode> {
-  const { body } = await restClient(line).webhooks.redeliver({ webhookId: line.argument(0), deliveryId: line.argument(1) });
-  return printResult(body, line);
-}
-
-async function change(line: CommandLine, enabled: boolean): Promise<ExitCode> {
-  const { body } = await restClient(line).webhooks.update({ webhookId: line.argument(0), body: { enabled } });
-  if (line.has("json")) printJson(body);
-  else process.stderr.write(`${enabled ? "Enabled" : "Disabled"} the webhook.\n`);
-  return EXIT.done;
-}
-
-/** Prints a new secret to standard output, so that scripts can store it. */
-function printSecret(webhook: Webhook & { secret: string }, line: CommandLine): ExitCode {
-  if (line.has("json")) printJson(webhook);
-  else {
-    process.stderr.write("Store this secret now. It is not shown again.\n");
-    print(webhook.secret);
-  }
-  return EXIT.done;
-}
-
-/** Prints the result of the last attempt. A failed one is a failure of the command. */
-function printResult(delivery: WebhookDelivery, line: CommandLine): ExitCode {
+/** Reports the last attempt. A failed one is a failure of the command. */
+function lastAttempt(delivery: WebhookDelivery): Result {
   const failed = delivery.attempts.at(-1)?.error !== undefined;
-  if (line.has("json")) printJson(delivery);
-  else print(resultOf(delivery));
-  return failed ? EXIT.failed : EXIT.done;
+  return { json: delivery, text: resultOf(delivery), exitCode: failed ? EXIT.failed : EXIT.done };
 }
 
 function rowOf({ id, enabled, disabledReason, failingSince, types, url }: Webhook): string[] {

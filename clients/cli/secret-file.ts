@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "./arguments.ts";
 
 /** Reads a secret without the byte order mark and the line end that editors add. @param option name of the option with the path @throws UsageError */
 export function secretIn(option: string, path: string): string {

@@ -1,0 +1,34 @@
+import { ConfigClient, DiminuendoClient, RestClient } from "../typescript/src/index.ts";
+import { webSocketUrl } from "../typescript/src/shared/url.ts";
+import { connect } from "./connection.ts";
+import { connectionOf } from "./logins.ts";
+
+/** The clients of a gateway. Each is created when it is used. */
+export interface Clients {
+  /** The URL may also be that of the gateway's WebSocket. */
+  readonly gateway: { readonly url: string; readonly token: string | null };
+  readonly rest: RestClient;
+  /** Connects to `/ws` for the duration of a function. */
+  readonly withSocket: <Value>(use: (client: DiminuendoClient) => Promise<Value>) => Promise<Value>;
+  /** Connects to the configuration for the duration of a function. */
+  readonly withConfig: <Value>(use: (client: ConfigClient) => Promise<Value>) => Promise<Value>;
+}
+
+export function clientsOf(gateway: Clients["gateway"]): Clients {
+  async function connected<Client extends DiminuendoClient | ConfigClient, Value>(client: Client, use: (client: Client) => Promise<Value>) {
+    try {
+      await connect(client, gateway.url);
+      return await use(client);
+    } finally {
+      client.close();
+    }
+  }
+  return {
+    gateway,
+    get rest() {
+      return new RestClient({ ...connectionOf(gateway), url: webSocketUrl(gateway.url, "").replace(/^ws/, "http"), maxRetries: 1 });
+    },
+    withSocket: (use) => connected(new DiminuendoClient(connectionOf(gateway)), use),
+    withConfig: (use) => connected(new ConfigClient(connectionOf(gateway)), use),
+  };
+}

@@ -1,0 +1,45 @@
+import type { Options } from "./arguments.ts";
+import type { Clients } from "./clients.ts";
+import type { Argument, CommandLine } from "./command-line.ts";
+import type { Result } from "./output.ts";
+
+/** A command cannot do what it was asked for. The message says why, and what to do. */
+export class CommandError extends Error {
+  override readonly name = "CommandError";
+}
+
+/** Input of a handler. Commands with the option `--url` also get the clients of that gateway. */
+type Input<Own extends Options, Known extends readonly Argument[]> = CommandLine<Own, Known> & {
+  readonly commands: readonly Command[];
+} & (Own extends { url: unknown } ? Clients : unknown);
+
+/** A command with its help and its handler. Parsing, completion and the page of commands follow from it. */
+export interface Command<Own extends Options = Options, Known extends readonly Argument[] = readonly Argument[]> {
+  /** The words after `diminuendo`, for example `sessions list`. */
+  readonly name: string;
+  readonly about: string;
+  /** Further help, in one paragraph. */
+  readonly details?: string;
+  /** A command line as typed in a shell. */
+  readonly example: string;
+  readonly arguments?: Known;
+  readonly options: Own;
+  /** Returns the module that takes over the process, relative to the repository and without an extension; null to call `run`. */
+  program?(line: CommandLine<Own, Known>): string | null;
+  /** Does the work, and returns what to print. */
+  run?(input: Input<Own, Known>): Result | Promise<Result>;
+}
+
+/** Defines a command, so that its handler's arguments and options have the types that it declares. */
+export function command<const Own extends Options, const Known extends readonly Argument[] = []>(
+  definition: Command<Own, Known> & ({ run: unknown } | { program: unknown }),
+): Command {
+  return definition as unknown as Command;
+}
+
+/** Returns the prefixes that several commands share, for example `sessions` and `operator domains`. */
+export function groupsOf(commands: readonly Command[]): string[] {
+  const prefixes = ({ name }: Command) =>
+    name.split(" ").flatMap((_, index, words) => (index === 0 ? [] : words.slice(0, index).join(" ")));
+  return [...new Set(commands.flatMap(prefixes))];
+}

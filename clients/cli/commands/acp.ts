@@ -1,0 +1,20 @@
+import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
+import { command } from "../command.ts";
+
+export const ACP_OPTIONS = {
+  ...GATEWAY_OPTIONS,
+  "token-file": { type: "string", value: "FILE", about: "file with the token; read again if the gateway rejects the current one" },
+  agent: { type: "string", value: "TYPE", about: "agent of new sessions (default: chosen by the gateway)" },
+  verbose: { type: "boolean", about: "log details to standard error" },
+  ...HELP_OPTION,
+} as const satisfies Options;
+
+export const COMMANDS = [
+  command({
+    name: "acp",
+    about: "connect an editor to the gateway's agents",
+    example: "diminuendo acp --agent claude",
+    options: ACP_OPTIONS,
+    program: () => "clients/cli/acp/main",
+  }),
+];

@@ -1,0 +1,26 @@
+import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
+import { command } from "../command.ts";
+import { REPOSITORY_OPTION } from "../shared-options.ts";
+
+export const CHAT_OPTIONS = {
+  ...GATEWAY_OPTIONS,
+  session: { type: "string", value: "ID", about: "join this session and show its history (default: create a session)" },
+  agent: {
+    type: "string",
+    value: "TYPE",
+    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
+  },
+  name: { type: "string", value: "NAME", about: "name of the new session" },
+  repository: REPOSITORY_OPTION,
+  ...HELP_OPTION,
+} as const satisfies Options;
+
+export const COMMANDS = [
+  command({
+    name: "chat",
+    about: "talk to an agent in the terminal",
+    example: "diminuendo chat --agent echo",
+    options: CHAT_OPTIONS,
+    program: () => "clients/cli/chat",
+  }),
+];

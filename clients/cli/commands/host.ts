@@ -1,0 +1,30 @@
+import { HELP_OPTION } from "../arguments.ts";
+import { command } from "../command.ts";
+import { DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../shared-options.ts";
+
+export const COMMANDS = [
+  command({
+    name: "doctor",
+    about: "check the gateway's environment, and say what to do",
+    example: "PORT=9000 diminuendo doctor",
+    details: "Reads the same environment variables as the gateway. Exits with 1 if something has to be repaired.",
+    options: { ...JSON_OPTION, ...HELP_OPTION },
+    program: () => "server/app/commands/doctor/main",
+  }),
+  command({
+    name: "restart",
+    about: "restart the gateway while running turns continue",
+    example: "diminuendo restart --data-dir /var/lib/diminuendo",
+    details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one.`,
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/restart/main",
+  }),
+  command({
+    name: "agent-host",
+    about: "run agents outside of the gateway's container",
+    example: "diminuendo agent-host --data-dir /var/lib/diminuendo",
+    details: "Runs until it is stopped. Gateways on the same data folder start their agents in it.",
+    options: { ...DATA_DIR_OPTION, ...HELP_OPTION },
+    program: () => "server/app/commands/agent-host/main",
+  }),
+];

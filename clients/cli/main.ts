@@ -1,0 +1,79 @@
+import { checkUrl, gatewayOf, UsageError } from "./arguments.ts";
+import { type Command, groupsOf } from "./command.ts";
+import { type CommandLine, readCommandLine } from "./command-line.ts";
+import { COMMANDS } from "./commands.ts";
+import { EXIT, type ExitCode } from "./exit-codes.ts";
+import { helpHint, helpOf, helpOfAll } from "./help.ts";
+import { endAfter, printResult } from "./output.ts";
+
+const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
+
+/** The program that `diminuendo.js` runs next; null if the command is done. */
+export const next = await main(process.argv.slice(2));
+
+async function main(args: readonly string[]): Promise<string | null> {
+  const command = COMMANDS.find(({ name }) => name.split(" ").every((word, index) => word === args[index]));
+  // The gateway continues without its output.
+  if (command?.name !== "start") process.stdout.on("error", endAfter);
+  if (command === undefined) {
+    process.exitCode = helpWithout(args);
+    return null;
+  }
+  try {
+    const line = readCommandLine(command, args.slice(command.name.split(" ").length));
+    if (line === null) {
+      process.stdout.write(helpOf(command.name, process.stdout.columns));
+      return null;
+    }
+    const program = command.program?.(line) ?? null;
+    if (program === null) process.exitCode = await run(command, line);
+    else setVariables(command, line);
+    return program;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    process.stderr.write(`${error.message}\n${helpHint(command.name)}`);
+    process.exitCode = EXIT.usage;
+    return null;
+  }
+}
+
+async function run(command: Command, line: CommandLine): Promise<ExitCode> {
+  const gateway = gatewayOf(line.options, process.env);
+  const usesGateway = "url" in command.options;
+  if (usesGateway) checkUrl(gateway.url);
+  try {
+    // Loading the SDK takes longer than everything else, so only commands that use a gateway do it.
+    const clients = usesGateway ? (await import("./clients.ts")).clientsOf(gateway) : {};
+    const result = (await command.run?.(Object.assign(clients, line, { commands: COMMANDS }))) ?? {};
+    printResult(result, Boolean(line.options["json"]));
+    return result.exitCode ?? EXIT.done;
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    const { failureOf } = await import("./failure.ts");
+    const { message, exitCode } = failureOf(error, gateway);
+    process.stderr.write(`${message}\n`);
+    return exitCode;
+  }
+}
+
+/** Prints the commands to choose from. */
+function helpWithout(args: readonly string[]): ExitCode {
+  const groups = args.map((_, index) => args.slice(0, index + 1).join(" "));
+  const group = groups.findLast((words) => groupsOf(COMMANDS).includes(words)) ?? "";
+  const unknown = args[group === "" ? 0 : group.split(" ").length] ?? "";
+  if (HELP_WORDS.includes(unknown)) {
+    process.stdout.write(helpOfAll(group, process.stdout.columns));
+    return EXIT.done;
+  }
+  const problem = `Unknown command: ${group === "" ? "" : `${group} `}${unknown}.\n${helpHint(group)}`;
+  process.stderr.write(unknown === "" ? helpOfAll(group, process.stderr.columns) : problem);
+  return EXIT.usage;
+}
+
+/** Sets the environment variables that options stand for. */
+function setVariables({ options }: Command, line: CommandLine): void {
+  for (const [name, { variable }] of Object.entries(options)) {
+    const value = line.options[name];
+    if (variable !== undefined && value !== undefined) process.env[variable] = value;
+  }
+}
