@@ -6,8 +6,8 @@ import { type Rejection, RowProblem, reasonOf } from "../settings/row.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { roleName } from "../texts/en.ts";
 import { clockTime } from "../texts/format.ts";
-import { ListSection } from "./list-section.tsx";
-import type { Listed } from "./use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import type { Listed } from "../ui/use-lists.ts";
 
 interface InvitationsProps {
   readonly list: Listed<Invitation>;

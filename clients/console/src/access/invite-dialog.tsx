@@ -8,8 +8,8 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import type { AddMemberProps } from "./add-member-dialog.tsx";
-import { OneTimeText } from "./one-time-text.tsx";
-import { requested } from "./requested.ts";
+import { OneTimeText } from "../ui/one-time-text.tsx";
+import { requested } from "../ui/requested.ts";
 import { RoleField } from "./role-select.tsx";
 
 /** Validity that is chosen at first, in hours. */

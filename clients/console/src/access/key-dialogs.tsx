@@ -8,7 +8,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
-import { requested } from "./requested.ts";
+import { requested } from "../ui/requested.ts";
 
 interface KeyDialogProps {
   readonly apiKey: ApiKey;

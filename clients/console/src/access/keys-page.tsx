@@ -9,9 +9,9 @@ import { containsWords } from "../texts/search.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { DeleteKeyDialog, KeyDialog, RotateKeyDialog } from "./key-dialogs.tsx";
 import { KeyRow } from "./key-row.tsx";
-import { ListSection } from "./list-section.tsx";
-import { OneTimeText } from "./one-time-text.tsx";
-import { useApiKeys, useMembers } from "./use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { OneTimeText } from "../ui/one-time-text.tsx";
+import { useApiKeys, useMembers } from "../ui/use-lists.ts";
 
 /** What the person does with a key. Without a key, they create one. */
 type Task = { readonly name: "edit"; readonly apiKey?: ApiKey } | { readonly name: "rotate" | "delete"; readonly apiKey: ApiKey };

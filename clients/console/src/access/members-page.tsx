@@ -11,10 +11,10 @@ import { containsWords } from "../texts/search.ts";
 import { AddMemberDialog } from "./add-member-dialog.tsx";
 import { Invitations } from "./invitations.tsx";
 import { InviteDialog } from "./invite-dialog.tsx";
-import { ListSection } from "./list-section.tsx";
+import { ListSection } from "../ui/list-section.tsx";
 import { MemberRow } from "./member-row.tsx";
 import { assignableRoles, invitableRoles } from "./member-rules.ts";
-import { useInvitations, useMembers, useRoles } from "./use-access.ts";
+import { useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
 
 /** Whether people join by invitation. Otherwise everybody is the same person. */
 const hasInvitations = SIGN_IN !== null;

@@ -3,7 +3,7 @@ import type { Member } from "../../../typescript/src/index.ts";
 import { client } from "../gateway/client.ts";
 import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
-import { useApiKeys } from "./use-access.ts";
+import { useApiKeys } from "../ui/use-lists.ts";
 
 interface RemoveMemberDialogProps {
   readonly member: Member;

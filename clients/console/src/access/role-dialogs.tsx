@@ -6,7 +6,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
-import { requested } from "./requested.ts";
+import { requested } from "../ui/requested.ts";
 
 interface RoleDialogProps {
   /** The role to change; undefined to create one. */

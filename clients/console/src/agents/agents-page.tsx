@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent, AgentCheck, AgentPricing } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { useAgents } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { useAgents } from "../ui/use-lists.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useMembers } from "../access/use-access.ts";
+import { useMembers } from "../ui/use-lists.ts";
 import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
-import { useAgents, useProjects } from "../access/use-access.ts";
+import { requested } from "../ui/requested.ts";
+import { useAgents, useProjects } from "../ui/use-lists.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { identity, may, nameOf } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "../../../typescript/src/index.ts";
-import { all, PAGE, useListed } from "../access/use-access.ts";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";

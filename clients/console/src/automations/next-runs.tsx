@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { AutomationTrigger } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { useLoaded } from "../ui/use-loaded.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { Automation } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
 import { type Credential, GatewayError } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { credentialsText as text } from "../texts/credentials.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Credential } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { useCredentials, useMembers } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { useCredentials, useMembers } from "../ui/use-lists.ts";
 import { may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { credentialsText as text } from "../texts/credentials.ts";

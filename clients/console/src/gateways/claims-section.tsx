@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { GatewayStatus } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
+import { ListSection } from "../ui/list-section.tsx";
 import { rest } from "../gateway/rest.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { ClaimName, MoreRow } from "./claim-parts.tsx";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { GatewayStatus } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { requested } from "../access/requested.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { text as general } from "../texts/en.ts";

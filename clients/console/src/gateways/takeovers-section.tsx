@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Takeover } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
+import { ListSection } from "../ui/list-section.tsx";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../texts/format.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";

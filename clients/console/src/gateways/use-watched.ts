@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { GatewayError } from "../../../typescript/src/index.ts";
-import type { Listed } from "../access/use-access.ts";
+import type { Listed } from "../ui/use-lists.ts";
 
 /** Pause between two requests for a list, in ms. */
 const PAUSE_MS = 1000;

@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import type { Export, Import } from "../../../typescript/src/index.ts";
 import { isOpen } from "../../../typescript/src/view/transfer-text.ts";
-import { type Listed, useListed } from "../access/use-access.ts";
+import { type Listed, useListed } from "../ui/use-lists.ts";
 
 /** Number of exports, and of imports, that are shown. */
 export const SHOWN = 10;

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Integration } from "../../../typescript/src/index.ts";
-import { useMembers, useProjects } from "../access/use-access.ts";
+import { useMembers, useProjects } from "../ui/use-lists.ts";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { SelectField } from "../ui/select-field.tsx";

@@ -1,9 +1,9 @@
 import type { FunctionComponent, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Integration } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { requested } from "../access/requested.ts";
-import { useIntegrations } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
+import { useIntegrations } from "../ui/use-lists.ts";
 import { identity, may } from "../gateway/client.ts";
 import { loadGithub } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import type { Integration, NewIntegration } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { Dialog } from "../ui/dialog.tsx";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { Project, RepositoryReference } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { agents } from "../gateway/agents.ts";
 import { repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Project } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { requested } from "../access/requested.ts";
-import { useProjects } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
+import { useProjects } from "../ui/use-lists.ts";
 import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { chosenProject, chosenRepository, repositoryName } from "../gateway/repositories.ts";

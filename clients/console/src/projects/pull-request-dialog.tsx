@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { GithubPullRequest, Session } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { addressOf } from "../page/router.ts";
 import { projectsText as text } from "../texts/projects.ts";

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useAgents } from "../access/use-access.ts";
+import { useAgents } from "../ui/use-lists.ts";
 import { may } from "../gateway/client.ts";
 import { roomsText as text } from "../texts/rooms.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Room } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
-import { useMembers } from "../access/use-access.ts";
+import { requested } from "../ui/requested.ts";
+import { useMembers } from "../ui/use-lists.ts";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";

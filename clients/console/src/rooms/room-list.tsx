@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { RoomSummary } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { all, PAGE, useListed } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { PageFrame } from "../shell/page-frame.tsx";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummary } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { Markdown } from "../content/markdown.tsx";
 import { Scroller } from "../conversation/scroller.tsx";
 import { identity, may, nameOf } from "../gateway/client.ts";

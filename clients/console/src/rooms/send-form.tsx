@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { JoinedRoom } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { roomsText as text } from "../texts/rooms.ts";
 import { TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";

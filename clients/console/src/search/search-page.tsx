@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { FacetCount, SearchType } from "../../../typescript/src/index.ts";
-import { all, PAGE as PROJECTS } from "../access/use-access.ts";
+import { all, PAGE as PROJECTS } from "../ui/use-lists.ts";
 import { agentTitle } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Skill, SkillScope } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { skillsText as text } from "../texts/skills.ts";

@@ -1,5 +1,5 @@
 import type { Skill, SkillScope } from "../../../typescript/src/index.ts";
-import { all, type Listed, PAGE, useListed } from "../access/use-access.ts";
+import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 import { rest } from "../gateway/rest.ts";
 
 /** Returns the skills of the tenant as a project or session sees them. */

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Flag } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { requested } from "../access/requested.ts";
-import { useListed } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
+import { useListed } from "../ui/use-lists.ts";
 import { rest } from "../gateway/rest.ts";
 import { containsWords } from "../texts/search.ts";
 import { tenantsText as text } from "../texts/tenants.ts";

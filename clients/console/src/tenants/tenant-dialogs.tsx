@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { OwnerInvitation, Tenant } from "../../../typescript/src/index.ts";
-import { OneTimeText } from "../access/one-time-text.tsx";
-import { requested } from "../access/requested.ts";
+import { OneTimeText } from "../ui/one-time-text.tsx";
+import { requested } from "../ui/requested.ts";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../texts/format.ts";

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { OwnerInvitation, Tenant } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { requested } from "../access/requested.ts";
-import { all, PAGE, useListed } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { ResumableUpload } from "../../../typescript/src/index.ts";
-import { all, PAGE } from "../access/use-access.ts";
+import { all, PAGE } from "../ui/use-lists.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";

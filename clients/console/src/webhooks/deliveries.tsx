@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { WebhookDelivery } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../texts/format.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { Webhook, WebhookWithSecret } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Webhook } from "../../../typescript/src/index.ts";
-import { requested } from "../access/requested.ts";
+import { requested } from "../ui/requested.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { clockTime } from "../texts/format.ts";

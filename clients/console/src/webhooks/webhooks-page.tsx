@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Webhook, WebhookWithSecret } from "../../../typescript/src/index.ts";
-import { ListSection } from "../access/list-section.tsx";
-import { OneTimeText } from "../access/one-time-text.tsx";
-import { all, PAGE, useListed } from "../access/use-access.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { OneTimeText } from "../ui/one-time-text.tsx";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";

@@ -4,7 +4,7 @@ import { text } from "../texts/en.ts";
 import { number } from "../texts/format.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import type { Listed } from "./use-access.ts";
+import type { Listed } from "./use-lists.ts";
 
 /** Number of items from which on a list can be searched. */
 const SEARCHED_FROM = 10;
