@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { DiminuendoClient } from "../clients/typescript/src/index.ts";
+import { DiminuendoClient } from "#sdk";
 import { startBrowser } from "./bench/browser.ts";
 import { startGateway } from "./bench/gateway-process.ts";
 import { inTemporaryFolder } from "./bench/processes.ts";

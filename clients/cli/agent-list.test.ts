@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Agent } from "../typescript/src/index.ts";
+import type { Agent } from "#sdk";
 import { agentList } from "./agent-list.ts";
 
 const agent: Agent = {

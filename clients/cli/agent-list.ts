@@ -1,4 +1,4 @@
-import type { Agent, AgentPricing } from "../typescript/src/index.ts";
+import type { Agent, AgentPricing } from "#sdk";
 import { columns } from "./output.ts";
 import { oneLine } from "./style.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { AuditEntry } from "../typescript/src/index.ts";
+import type { AuditEntry } from "#sdk";
 import { auditLine } from "./audit-lines.ts";
 import { plain } from "./style.ts";
 

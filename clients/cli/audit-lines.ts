@@ -1,5 +1,5 @@
-import type { AuditEntry } from "../typescript/src/index.ts";
-import { changesOf, describeEntry, type ValueChange } from "../typescript/src/view/index.ts";
+import type { AuditEntry } from "#sdk";
+import { changesOf, describeEntry, type ValueChange } from "#sdk/view";
 import { oneLine, type Style } from "./style.ts";
 
 const TIME_LENGTH = 19;

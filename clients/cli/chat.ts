@@ -1,4 +1,4 @@
-import { DiminuendoClient, type Identity, type JoinedSession } from "../typescript/src/index.ts";
+import { DiminuendoClient, type Identity, type JoinedSession } from "#sdk";
 import { checkUrl, UsageError } from "./arguments.ts";
 import { clientsOf } from "./clients.ts";
 import { connect } from "./connection.ts";

@@ -1,5 +1,5 @@
-import { ConfigClient, DiminuendoClient, RestClient } from "../typescript/src/index.ts";
-import { webSocketUrl } from "../typescript/src/shared/url.ts";
+import { ConfigClient, DiminuendoClient, RestClient } from "#sdk";
+import { webSocketUrl } from "#sdk/shared/url";
 import { connect } from "./connection.ts";
 import { connectionOf } from "./logins.ts";
 

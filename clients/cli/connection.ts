@@ -1,4 +1,4 @@
-import { GatewayError, type Listener, type StateChange } from "../typescript/src/index.ts";
+import { GatewayError, type Listener, type StateChange } from "#sdk";
 import { reasonOf, UnreachableError, unreachable } from "./failure.ts";
 
 /** A client whose connection is observed. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { StateSnapshot } from "#sdk";
+import { testClient, until } from "#sdk/testing/test-client";
 import { delta, type ScriptedConnection, ScriptedGateway, SESSION_ID, TURN_ID } from "../testing/scripted-gateway.ts";
-import type { StateSnapshot } from "../typescript/src/index.ts";
-import { testClient, until } from "../typescript/src/testing/test-client.ts";
 import { Conversation } from "./conversation.ts";
 import { plain } from "./style.ts";
 

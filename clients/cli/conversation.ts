@@ -6,8 +6,8 @@ import {
   type JoinedSession,
   type SessionItem,
   type StateChange,
-} from "../typescript/src/index.ts";
-import { advance, EMPTY_VIEW } from "../typescript/src/view/index.ts";
+} from "#sdk";
+import { advance, EMPTY_VIEW } from "#sdk/view";
 import { reasonOf } from "./failure.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { file, files, history, sessions } from "./listings.ts";

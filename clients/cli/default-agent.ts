@@ -1,4 +1,4 @@
-import type { RestClient } from "../typescript/src/index.ts";
+import type { RestClient } from "#sdk";
 
 /** Agent of new sessions at earlier gateways, which do not name a default. */
 const EARLIER_DEFAULT = "coding-agent";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ClosedError, ConnectionLostError, GatewayError } from "../typescript/src/index.ts";
+import { ClosedError, ConnectionLostError, GatewayError } from "#sdk";
 import { EXIT } from "./exit-codes.ts";
 import { failureOf } from "./failure.ts";
 

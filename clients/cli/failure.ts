@@ -1,4 +1,4 @@
-import { ClosedError, ConnectionLostError, GatewayError } from "../typescript/src/shared/errors.ts";
+import { ClosedError, ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { LoginEndedError } from "./logins.ts";
 import { harmless } from "./style.ts";

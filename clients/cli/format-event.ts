@@ -1,4 +1,3 @@
-import { type DiffLine, diffLines } from "../shared/line-diff.ts";
 import type {
   ContextRestored,
   PermissionRequested,
@@ -8,8 +7,9 @@ import type {
   SessionRewound,
   ToolContent,
   TurnUsage,
-} from "../typescript/src/index.ts";
-import { type TurnView, titleOf } from "../typescript/src/view/index.ts";
+} from "#sdk";
+import { type TurnView, titleOf } from "#sdk/view";
+import { type DiffLine, diffLines } from "../shared/line-diff.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
 
 const TITLE_LENGTH = 200;

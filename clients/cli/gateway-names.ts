@@ -1,4 +1,4 @@
-import type { GatewayReference } from "../typescript/src/index.ts";
+import type { GatewayReference } from "#sdk";
 
 /** Minimum length of the prefix of an ID, so that a slip does not name a gateway. */
 const ID_LENGTH = 4;

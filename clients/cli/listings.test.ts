@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { FileEntry, HistoryMessage, Session } from "../typescript/src/index.ts";
+import type { FileEntry, HistoryMessage, Session } from "#sdk";
 import { file, files, heading, history, sessions } from "./listings.ts";
 import { plain } from "./style.ts";
 

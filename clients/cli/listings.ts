@@ -1,4 +1,4 @@
-import type { FileContent, FileEntry, HistoryMessage, Identity, Session } from "../typescript/src/index.ts";
+import type { FileContent, FileEntry, HistoryMessage, Identity, Session } from "#sdk";
 import { harmless, oneLine, type Style } from "./style.ts";
 
 const NAME_LENGTH = 200;

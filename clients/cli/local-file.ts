@@ -3,8 +3,8 @@ import { createWriteStream } from "node:fs";
 import { open, rename, rm, stat } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
-import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "../typescript/src/index.ts";
-import { sizeText } from "../typescript/src/view/size-text.ts";
+import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "#sdk";
+import { sizeText } from "#sdk/view/size-text";
 import { CommandError } from "./command.ts";
 import { oneLine } from "./style.ts";
 

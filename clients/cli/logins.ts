@@ -2,9 +2,9 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { readError } from "../typescript/src/rest/http-response.ts";
-import { fetchEndpoint } from "../typescript/src/rest/redirects.ts";
-import type { TokenSource } from "../typescript/src/shared/token.ts";
+import { readError } from "#sdk/rest/http-response";
+import { fetchEndpoint } from "#sdk/rest/redirects";
+import type { TokenSource } from "#sdk/shared/token";
 
 /** A login at a gateway with built-in accounts. */
 export interface Login {

@@ -1,4 +1,4 @@
-import type { RepositoryReference } from "../typescript/src/index.ts";
+import type { RepositoryReference } from "#sdk";
 import { gatewayOf, parseArguments, UsageError } from "./arguments.ts";
 import { CHAT_OPTIONS } from "./commands/chat.ts";
 import { readRepository } from "./repository.ts";

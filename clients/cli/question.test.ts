@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PermissionRequested, QuestionRequested } from "../typescript/src/index.ts";
+import type { PermissionRequested, QuestionRequested } from "#sdk";
 import { type LineResult, type Question, questionOf } from "./question.ts";
 
 const common = { sessionId: "s", turnId: "t", seq: 1, ts: 1, requestId: "r" };

@@ -1,5 +1,5 @@
+import type { Answer, PermissionRequested, QuestionRequested } from "#sdk";
 import { type Choice, choicesOf, objectOf, type Schema } from "../shared/schema-choices.ts";
-import type { Answer, PermissionRequested, QuestionRequested } from "../typescript/src/index.ts";
 import { oneLine } from "./style.ts";
 
 /** A question to the user, which may have several steps. */

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { SessionItem } from "../typescript/src/index.ts";
+import type { SessionItem } from "#sdk";
 import { INITIAL_STATE, type RenderState, render } from "./render.ts";
 import { coloured, plain } from "./style.ts";
 

@@ -1,5 +1,5 @@
-import type { SessionItem, TerminalStream } from "../typescript/src/index.ts";
-import { advance, EMPTY_VIEW, type SessionView } from "../typescript/src/view/index.ts";
+import type { SessionItem, TerminalStream } from "#sdk";
+import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
 import { formatEvent } from "./format-event.ts";
 import { harmless, type Style } from "./style.ts";
 import { printedPart, unprintedEnd } from "./terminal-output.ts";

@@ -1,4 +1,4 @@
-import type { RepositoryReference } from "../typescript/src/index.ts";
+import type { RepositoryReference } from "#sdk";
 import { UsageError } from "./arguments.ts";
 
 /** Reads the value of `--repository`. @throws UsageError */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { SessionItem } from "../typescript/src/index.ts";
+import type { SessionItem } from "#sdk";
 import { INITIAL_STATE, render } from "./render.ts";
 import { plain } from "./style.ts";
 import { END_LENGTH, PRINTED_LENGTH } from "./terminal-output.ts";

@@ -1,5 +1,5 @@
-import type { TerminalComplete, TerminalStream } from "../typescript/src/index.ts";
-import type { TerminalView, TurnView } from "../typescript/src/view/index.ts";
+import type { TerminalComplete, TerminalStream } from "#sdk";
+import type { TerminalView, TurnView } from "#sdk/view";
 
 /** Number of characters of a terminal's output that are printed as they arrive, and number that are printed when it has ended. */
 export const PRINTED_LENGTH = 100_000;

@@ -2,6 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type InlineConfig, type Plugin } from "vite";
+import * as declaredPages from "../../clients/console/src/pages.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const SOURCE = join(ROOT, "clients/console");
@@ -12,9 +13,13 @@ const PAGES: InlineConfig = { configFile: join(SOURCE, "vite.config.ts") };
 /** The service worker is a single file, as it runs without a page. Its path sets the pages that it serves. */
 const SERVICE_WORKER: InlineConfig = {
   configFile: false,
+  // It needs the addresses in the table of pages, but not the components that the table loads.
+  plugins: [{ name: "no-components", enforce: "pre", load: (id) => (id.endsWith(".tsx") ? "export {};" : null) }],
   build: {
     rolldownOptions: {
       input: join(SOURCE, "src/service-worker.ts"),
+      // Only the unused loaders of pages read it.
+      transform: { define: { "import.meta": "{}" } },
       output: { entryFileNames: "[name].js", format: "iife", postBanner: `// ${BANNER}` },
     },
   },
@@ -32,7 +37,20 @@ export async function emitConsole(generated: ReadonlyMap<string, string>): Promi
   process.env["NODE_ENV"] = "production";
   const built = [...(await bundled(PAGES, generated)), ...(await bundled(SERVICE_WORKER, generated))];
   const files = [...built, ...(await publicFiles())].sort(([one], [other]) => (one < other ? -1 : 1));
-  return files.map(([path, content]) => [`generated/console/${path}`, `${labelled(path, content).trimEnd()}\n`]);
+  return [
+    ...files.map(([path, content]): [string, string] => [`generated/console/${path}`, `${labelled(path, content).trimEnd()}\n`]),
+    ["generated/gateway/console-paths.ts", consolePaths()],
+  ];
+}
+
+/** Returns the module with the paths at which the gateway serves the console. */
+function consolePaths(): string {
+  const paths = Object.values(declaredPages).flatMap(({ paths }) => paths.map((path) => `/${path.replace(/\/.*/, "/*")}`));
+  return `// Generated from clients/console/src/pages.ts by \`npm run generate\`. Do not edit.
+
+/** Paths of the console's pages, besides \`/\`. The page itself reads the path. */
+export const CONSOLE_PATHS: readonly string[] = ${JSON.stringify([...new Set(paths)].filter((path) => path !== "/").sort(), null, 2)};
+`;
 }
 
 /** Returns the files of a bundle. */
@@ -41,7 +59,7 @@ async function bundled(config: InlineConfig, generated: ReadonlyMap<string, stri
     ...config,
     logLevel: "warn",
     build: { ...config.build, write: false },
-    plugins: [fromMemory(generated)],
+    plugins: [...(config.plugins ?? []), fromMemory(generated)],
   });
   const { output } = (Array.isArray(result) ? result[0] : result) as { output: Output };
   return output.map((file) => [file.fileName, file.type === "chunk" ? file.code : String(file.source)]);

@@ -31,6 +31,20 @@ export const FORBIDDEN: IForbiddenRuleType[] = [
     from: { path: `^(${PRODUCTS})/` },
     to: { path: `^(${PRODUCTS})/`, pathNot: "^($1|clients/concordance)/" },
   },
+  {
+    name: "the console and the CLI are independent",
+    comment: "The console and the CLI import nothing from each other. Move what both use to clients/shared/.",
+    severity: "error",
+    from: { path: "^clients/(console|cli)/" },
+    to: { path: "^clients/(console|cli)/", pathNot: "^clients/$1/" },
+  },
+  {
+    name: "clients import the SDK by name",
+    comment: "Import #sdk, #sdk/view or #concordance-client instead of a relative path. They resolve to the sources.",
+    severity: "error",
+    from: { path: "^clients/(console|cli|shared)/" },
+    to: { path: "^clients/(typescript|concordance)/", dependencyTypesNot: ["aliased-subpath-import"] },
+  },
   ...Object.entries(PACKAGES).map(([name, uses]) => ({
     name: `packages/${name}`,
     comment:

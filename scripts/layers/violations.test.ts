@@ -63,6 +63,15 @@ test("folders of other products may not import each other in a ring", async () =
   expect(violations[0]).toContain("clients/b/c.ts imports clients/a/d.ts\n");
 });
 
+test("the console imports neither the CLI nor the SDK by a relative path", async () => {
+  const violations = await check({
+    "clients/console/a.ts": 'export type { T } from "../cli/b.ts";\nexport type { T as U } from "../typescript/src/index.ts";\n',
+    "clients/cli/b.ts": TYPE,
+    "clients/typescript/src/index.ts": TYPE,
+  });
+  expect(violations).toEqual([expect.stringContaining("Import #sdk"), expect.stringContaining("clients/shared/")]);
+});
+
 test("tests may import anything", async () => {
   const files = { "server/core/storage/a.test.ts": 'import "../../app/app.ts";\n', "server/app/app.ts": TYPE };
   expect(await check(files)).toEqual([]);

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { SilenceLimits } from "../../typescript/src/shared/silence-limits.ts";
+import { SilenceLimits } from "#sdk/shared/silence-limits";
 import { GatewayLink } from "./gateway-link.ts";
 import type { LinkLoss } from "./link-loss.ts";
 

@@ -1,9 +1,9 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocket } from "ws";
+import { AnswerWatch } from "#sdk/shared/answer-watch";
+import { SilenceLimits } from "#sdk/shared/silence-limits";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { AnswerWatch } from "../../typescript/src/shared/answer-watch.ts";
-import { SilenceLimits } from "../../typescript/src/shared/silence-limits.ts";
 import { afterClose, afterError, afterStatus, type LinkLoss } from "./link-loss.ts";
 
 /** Time limit for opening a connection, in ms. */

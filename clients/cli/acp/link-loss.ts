@@ -1,5 +1,5 @@
-import { CLOSE_CODES } from "../../typescript/src/generated/close-codes.ts";
-import { type Disconnect, reconnectAfter } from "../../typescript/src/shared/reconnect.ts";
+import { CLOSE_CODES } from "#sdk/generated/close-codes";
+import { type Disconnect, reconnectAfter } from "#sdk/shared/reconnect";
 
 /** The reason why a connection to the gateway ended. */
 export interface LinkLoss {

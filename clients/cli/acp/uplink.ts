@@ -1,4 +1,4 @@
-import { reconnectDelay } from "../../typescript/src/shared/reconnect.ts";
+import { reconnectDelay } from "#sdk/shared/reconnect";
 import type { LinkLoss } from "./link-loss.ts";
 
 /** Side effects of an uplink. */

@@ -1,4 +1,4 @@
-import type { AgentCheck } from "../../typescript/src/index.ts";
+import type { AgentCheck } from "#sdk";
 import { agentList } from "../agent-list.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";

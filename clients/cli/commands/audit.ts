@@ -1,4 +1,4 @@
-import type { AuditEntry, RestClient } from "../../typescript/src/index.ts";
+import type { AuditEntry, RestClient } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";

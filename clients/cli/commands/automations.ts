@@ -1,4 +1,4 @@
-import type { Automation, AutomationPatch, AutomationTrigger, NewAutomation, RecordedRun, RestClient } from "../../typescript/src/index.ts";
+import type { Automation, AutomationPatch, AutomationTrigger, NewAutomation, RecordedRun, RestClient } from "#sdk";
 import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";

@@ -1,4 +1,4 @@
-import type { LedgerEntry } from "../../typescript/src/index.ts";
+import type { LedgerEntry } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { listing, printBody } from "../output.ts";

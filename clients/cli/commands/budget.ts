@@ -1,4 +1,4 @@
-import type { Budget, SpendingLimits } from "../../typescript/src/index.ts";
+import type { Budget, SpendingLimits } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { columns } from "../output.ts";

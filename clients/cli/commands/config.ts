@@ -1,4 +1,4 @@
-import type { ConfigClient, ConfigItem, ConfigSubscription } from "../../typescript/src/index.ts";
+import type { ConfigClient, ConfigItem, ConfigSubscription } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { CommandError, command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";

@@ -1,4 +1,4 @@
-import type { Flag, RestClient } from "../../typescript/src/index.ts";
+import type { Flag, RestClient } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { CommandError, command } from "../command.ts";
 import { listing } from "../output.ts";

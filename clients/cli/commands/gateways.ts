@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { GatewayStatus, RestClient, Takeover } from "../../typescript/src/index.ts";
-import { ConnectionLostError, GatewayError } from "../../typescript/src/shared/errors.ts";
+import type { GatewayStatus, RestClient, Takeover } from "#sdk";
+import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";

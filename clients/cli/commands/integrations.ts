@@ -1,4 +1,4 @@
-import type { Integration, NewIntegration } from "../../typescript/src/index.ts";
+import type { Integration, NewIntegration } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing } from "../output.ts";

@@ -1,4 +1,4 @@
-import type { Job } from "../../typescript/src/index.ts";
+import type { Job } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";

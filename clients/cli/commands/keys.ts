@@ -1,4 +1,4 @@
-import type { ApiKey, Permission } from "../../typescript/src/index.ts";
+import type { ApiKey, Permission } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing, type Result } from "../output.ts";

@@ -1,4 +1,4 @@
-import type { DiminuendoClient, Member, RestClient } from "../../typescript/src/index.ts";
+import type { DiminuendoClient, Member, RestClient } from "#sdk";
 import type { Clients } from "../clients.ts";
 import { command } from "../command.ts";
 import { listing, type Result } from "../output.ts";

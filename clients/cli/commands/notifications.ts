@@ -1,4 +1,4 @@
-import type { NotificationChannel, NotificationSettings } from "../../typescript/src/index.ts";
+import type { NotificationChannel, NotificationSettings } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { columns, type Result } from "../output.ts";

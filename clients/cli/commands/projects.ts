@@ -1,4 +1,4 @@
-import type { Project } from "../../typescript/src/index.ts";
+import type { Project } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing } from "../output.ts";

@@ -1,4 +1,4 @@
-import type { Permission } from "../../typescript/src/index.ts";
+import type { Permission } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing } from "../output.ts";

@@ -1,5 +1,5 @@
 import { text } from "node:stream/consumers";
-import type { JoinedRoom, RoomEvent } from "../../typescript/src/index.ts";
+import type { JoinedRoom, RoomEvent } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
@@ -38,7 +38,7 @@ export const COMMANDS = [
     async run({ args: [roomId], options, withSocket }) {
       const { limit = Number.POSITIVE_INFINITY } = options;
       const names = options.event;
-      const { JoinedRoom } = await import("../../typescript/src/index.ts");
+      const { JoinedRoom } = await import("#sdk");
       return withSocket(async (client) => {
         const start = options.all ? { afterSeq: 0 } : {};
         const room = await JoinedRoom.join(client, roomId, { events: names.length === 0 ? ["*"] : names, ...start });

@@ -1,4 +1,4 @@
-import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "../../typescript/src/index.ts";
+import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";

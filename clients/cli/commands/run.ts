@@ -1,5 +1,5 @@
 import { text as textOf } from "node:stream/consumers";
-import type { Attachment, DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
+import type { Attachment, DiminuendoClient, RestClient } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";

@@ -7,8 +7,8 @@ import {
   type Turn,
   type TurnEnd,
   type TurnOptions,
-} from "../../typescript/src/index.ts";
-import { advance, EMPTY_VIEW, type SessionView } from "../../typescript/src/view/index.ts";
+} from "#sdk";
+import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
 import { reasonOf } from "../failure.ts";
 import { formatEvent } from "../format-event.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { MarkedText, RestClient, SearchHit, SearchPage } from "../../typescript/src/index.ts";
+import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";

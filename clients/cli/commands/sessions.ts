@@ -2,7 +2,7 @@ import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import type { Session } from "../../typescript/src/index.ts";
+import type { Session } from "#sdk";
 import { command } from "../command.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { EXIT } from "../exit-codes.ts";

@@ -1,7 +1,7 @@
 import { openAsBlob } from "node:fs";
 import { access, readdir, stat } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import type { RestClient } from "../../typescript/src/index.ts";
+import type { RestClient } from "#sdk";
 import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";

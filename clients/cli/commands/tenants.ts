@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "../../typescript/src/index.ts";
+import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";

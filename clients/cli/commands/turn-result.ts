@@ -1,5 +1,5 @@
-import type { TurnEnd } from "../../typescript/src/index.ts";
-import { changeOf, type RequestItem, type TurnView } from "../../typescript/src/view/index.ts";
+import type { TurnEnd } from "#sdk";
+import { changeOf, type RequestItem, type TurnView } from "#sdk/view";
 
 /** Returns what `run --json` prints. Pure. */
 export function resultOf(sessionId: string, turn: TurnView | undefined, end: TurnEnd) {

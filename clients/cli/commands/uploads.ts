@@ -1,6 +1,6 @@
-import type { RestClient, ResumableUpload, UploadedFile } from "../../typescript/src/index.ts";
-import { GatewayError } from "../../typescript/src/shared/errors.ts";
-import { sizeText } from "../../typescript/src/view/size-text.ts";
+import type { RestClient, ResumableUpload, UploadedFile } from "#sdk";
+import { GatewayError } from "#sdk/shared/errors";
+import { sizeText } from "#sdk/view/size-text";
 import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";

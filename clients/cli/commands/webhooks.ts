@@ -1,4 +1,4 @@
-import type { RestClient, Webhook, WebhookDelivery } from "../../typescript/src/index.ts";
+import type { RestClient, Webhook, WebhookDelivery } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";

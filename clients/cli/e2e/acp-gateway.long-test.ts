@@ -1,8 +1,8 @@
 import type { SessionUpdate } from "@agentclientprotocol/sdk";
 import { methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
+import { testClient } from "#sdk/testing/test-client";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { testClient } from "../../typescript/src/testing/test-client.ts";
 import { BridgeProcess } from "../testing/bridge-process.ts";
 import { ADA, ALLOW, Editor, placesOf, textOf } from "../testing/editor.ts";
 import { TcpProxy } from "../testing/tcp-proxy.ts";

@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
+import type { DiminuendoClient } from "#sdk";
+import { testClient } from "#sdk/testing/test-client";
 import { type GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedGateway, SESSION_ID, TURN_ID } from "../../testing/scripted-gateway.ts";
-import type { DiminuendoClient } from "../../typescript/src/index.ts";
-import { testClient } from "../../typescript/src/testing/test-client.ts";
 import { INITIAL_STATE, type RenderState, render } from "../render.ts";
 import { plain } from "../style.ts";
 

@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
+import type { Session } from "#sdk";
+import { testClient } from "#sdk/testing/test-client";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedHttpGateway } from "../../testing/scripted-http-gateway.ts";
-import type { Session } from "../../typescript/src/index.ts";
-import { testClient } from "../../typescript/src/testing/test-client.ts";
 import { DIMINUENDO } from "../testing/bridge-process.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 

@@ -2,9 +2,9 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import type { TurnEvent } from "#sdk";
+import { testClient } from "#sdk/testing/test-client";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import type { TurnEvent } from "../../typescript/src/index.ts";
-import { testClient } from "../../typescript/src/testing/test-client.ts";
 import { DIMINUENDO } from "../testing/bridge-process.ts";
 
 /** A gateway that uses another gateway as an agent. */

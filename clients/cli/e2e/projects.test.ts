@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { Session } from "#sdk";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import type { Session } from "../../typescript/src/index.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 const gateway = shareGateway();

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { RestClient } from "#sdk";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { RestClient } from "../../typescript/src/index.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 const gateway = shareGateway();

@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { RestClient } from "#sdk";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { RestClient } from "../../typescript/src/index.ts";
 import { type LocalFile, localFile } from "../local-file.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 

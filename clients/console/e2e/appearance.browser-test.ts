@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { DiminuendoClient, RestClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 

@@ -1,8 +1,8 @@
 import type { Browser, Page, WebSocketRoute } from "playwright-core";
 import { expect, test } from "vitest";
+import { DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { DESK, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
 
 const OTHER_EPOCH = "11111111-1111-4111-8111-111111111111";

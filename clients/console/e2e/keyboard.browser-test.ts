@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole } from "./console-page.ts";
 
 const gateway = shareGateway();

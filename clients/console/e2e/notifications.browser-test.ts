@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole } from "./console-page.ts";
 
 test("a hidden page notifies of a request, and a tap on the notification opens its session", async () => {

@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
-import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 import { SignInIssuer } from "./sign-in-issuer.ts";

@@ -1,9 +1,9 @@
 import type { CDPSession, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { DiminuendoClient } from "#sdk";
 import { type ReceivedPush, TestPushService } from "../../../server/features/notifications/testing/push-service.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { DiminuendoClient } from "../../typescript/src/index.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { ConfigClient, DiminuendoClient, type Permission, RestClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { ConfigClient, DiminuendoClient, type Permission, RestClient } from "../../typescript/src/index.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 import { SignInIssuer } from "./sign-in-issuer.ts";
 

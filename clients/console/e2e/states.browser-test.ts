@@ -1,8 +1,8 @@
 import type { WebSocketRoute } from "playwright-core";
 import { expect, test } from "vitest";
+import { ConfigClient, DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
-import { ConfigClient, DiminuendoClient } from "../../typescript/src/index.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 
 test("a page shows its frame at once, grey lines while the gateway does not answer, and then tasks to try", async () => {

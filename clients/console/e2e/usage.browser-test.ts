@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { DiminuendoClient, RestClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { WITH_PRICED_AGENT } from "../../testing/priced-agents.ts";
-import { DiminuendoClient, RestClient } from "../../typescript/src/index.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 

@@ -7,7 +7,7 @@ import { isEntering, signInRequest } from "./gateway/token.ts";
 import { Home } from "./home/home.tsx";
 import { announcements } from "./page/announce.ts";
 import { attempt, problem } from "./page/problems.ts";
-import { open, route } from "./page/router.ts";
+import { open, pages, route } from "./page/router.ts";
 import { suspendShortcuts, useShortcuts } from "./page/shortcuts.ts";
 import type { DialogName } from "./shell/dialogs.tsx";
 import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
@@ -93,41 +93,6 @@ export function App(): JSX.Element {
   );
 }
 
-const loadRooms = async () => (await import("./rooms/rooms-pages.tsx")).RoomsPages;
-
-/** Pages that are loaded when they are opened. */
-const LATER = {
-  inbox: async () => (await import("./notifications/inbox-page.tsx")).InboxPage,
-  notifications: async () => (await import("./notifications/notifications-page.tsx")).NotificationsPage,
-  search: async () => (await import("./search/search-page.tsx")).SearchPage,
-  settings: async () => (await import("./settings/settings-page.tsx")).SettingsPage,
-  agents: async () => (await import("./agents/agents-page.tsx")).AgentsPage,
-  members: async () => (await import("./access/members-page.tsx")).MembersPage,
-  roles: async () => (await import("./access/roles-page.tsx")).RolesPage,
-  skills: async () => (await import("./skills/skills-page.tsx")).SkillsPage,
-  keys: async () => (await import("./access/keys-page.tsx")).KeysPage,
-  integrations: async () => (await import("./integrations/integrations-page.tsx")).IntegrationsPage,
-  tenants: async () => (await import("./tenants/tenants-page.tsx")).TenantsPage,
-  gateways: async () => (await import("./gateways/gateways-page.tsx")).GatewaysPage,
-  uploads: async () => (await import("./uploads/uploads-page.tsx")).UploadsPage,
-  importExport: async () => (await import("./import-export/import-export-page.tsx")).ImportExportPage,
-  webhooks: async () => (await import("./webhooks/webhooks-page.tsx")).WebhooksPage,
-  credentials: async () => (await import("./credentials/credentials-page.tsx")).CredentialsPage,
-  usage: async () => (await import("./usage/usage-page.tsx")).UsagePage,
-  projects: async () => (await import("./projects/projects-page.tsx")).ProjectsPage,
-  jobs: async () => (await import("./jobs/jobs-page.tsx")).JobsPage,
-  audit: async () => (await import("./audit/audit-page.tsx")).AuditPage,
-  automations: async () => (await import("./automations/automations-page.tsx")).AutomationsPage,
-  automation: async () => (await import("./automations/automation-page.tsx")).AutomationPage,
-  "automation-edit": async () => (await import("./automations/automation-editor.tsx")).AutomationEditorPage,
-  "automation-run": async () => (await import("./automations/run-page.tsx")).RunPage,
-  rooms: loadRooms,
-  room: loadRooms,
-  "new-room": loadRooms,
-  "room-edit": loadRooms,
-  operations: async () => (await import("./operations/operations-page.tsx")).OperationsPage,
-} as const;
-
 function Page(): JSX.Element {
   const { value } = route;
   switch (value.page) {
@@ -137,18 +102,17 @@ function Page(): JSX.Element {
     case "changes":
     case "file":
       return <SessionPage route={value} />;
-    case "unknown":
-      return (
-        <div class="missing">
-          <h1>{text.noSuchPage}</h1>
-          <Link to={{ page: "home" }} class="button">
-            {text.toHome}
-          </Link>
-        </div>
-      );
-    default:
-      return <Later key={value.page} load={LATER[value.page]} properties={{}} />;
   }
+  const load = pages[value.page]?.load;
+  if (load !== undefined) return <Later key={value.page} load={load} properties={{}} />;
+  return (
+    <div class="missing">
+      <h1>{text.noSuchPage}</h1>
+      <Link to={{ page: "home" }} class="button">
+        {text.toHome}
+      </Link>
+    </div>
+  );
 }
 
 /** Opens the session below or above the current one in the list. */
@@ -161,10 +125,10 @@ function moveTo(step: 1 | -1): void {
   if (sessionId !== undefined) open({ page: "conversation", sessionId }, false, true);
 }
 
-/** The title of the tab tells how many sessions wait. */
+/** Sets the title of the window: the number of waiting sessions, and the name of the session or page. */
 function useTitle(): void {
   const { value } = route;
-  const name = "sessionId" in value ? sessions.value?.get(value.sessionId)?.session.name : undefined;
+  const name = "sessionId" in value ? sessions.value?.get(value.sessionId)?.session.name : pages[value.page]?.title;
   const waiting = groups.value.needsYou.length;
   const title = `${waiting > 0 ? `(${waiting}) ` : ""}${name === undefined ? "" : `${name} – `}Diminuendo`;
   useEffect(() => {

@@ -9,6 +9,8 @@ import { loadGithub } from "./gateway/repositories.ts";
 import { watchSessions } from "./gateway/sessions.ts";
 import { isEntering, signInAgain } from "./gateway/token.ts";
 import { keepFocus } from "./page/kept-focus.ts";
+import { startRouter } from "./page/router.ts";
+import * as pages from "./pages.ts";
 import { loadDialogs } from "./shell/later-dialogs.ts";
 import "./styles/index.css";
 
@@ -21,6 +23,7 @@ client.connect().catch(() => undefined);
 const element = document.querySelector("#console");
 if (element === null) throw new Error("The page has no place for the console.");
 element.replaceChildren();
+startRouter(pages);
 render(<App />, element);
 keepFocus();
 

@@ -1,2 +1,2 @@
 // Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{n as e}from"./step-up.js";import{i as t}from"./row.js";async function n(n){try{return await e(n)}catch(e){throw Error(t(e),{cause:e})}}export{n as t};
+import{Tt as e}from"./index.js";import{n as t}from"./step-up.js";async function n(e){try{return await t(e)}catch(e){throw Error(r(e),{cause:e})}}function r(t){let[n]=t instanceof e?t.details:[];return n===void 0?t.message:`${n.path.split(`/`).findLast(e=>!/^\d*$/.test(e))??``} ${n.message}`}export{n,r as t};

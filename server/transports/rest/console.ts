@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { CONSOLE_PATHS } from "../../../generated/gateway/console-paths.ts";
 import type { SignIn } from "../../identity/people/auth/sign-in.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere } from "../http/send-problem.ts";
@@ -13,21 +14,6 @@ export interface ConsoleOptions {
   readonly identity: object | null;
 }
 
-/** Paths of the console's pages, besides `/`. The page itself reads the path. */
-const PAGES = [
-  "/s/*",
-  "/settings",
-  "/settings/*",
-  "/automations",
-  "/automations/*",
-  "/automation-runs/*",
-  "/operations",
-  "/inbox",
-  "/search",
-  "/rooms",
-  "/rooms/*",
-  "/new-room",
-];
 /** Page of the link of an invitation. */
 const JOIN = "/join";
 /** Pages for accounts at the gateway itself. */
@@ -57,7 +43,8 @@ export function addConsole(app: FastifyInstance, { proxies, signIn, identity }: 
   };
   app.get("/", (request, reply) => (isBrowser(request) ? sendPage(request, reply) : sendWelcome(request, reply, proxies)));
   // People who sign in elsewhere have no account to create when they join.
-  for (const path of identity === null ? [...PAGES, JOIN] : PAGES) app.get(path, (request, reply) => sendPage(request, reply));
+  for (const path of identity === null ? [...CONSOLE_PATHS, JOIN] : CONSOLE_PATHS)
+    app.get(path, (request, reply) => sendPage(request, reply));
   if (identity !== null) for (const path of ACCOUNT_PAGES) app.get(path, (request, reply) => sendPage(request, reply, "account"));
   // At the root, because a service worker serves only pages below its own path.
   app.get("/service-worker.js", async (_request, reply) =>

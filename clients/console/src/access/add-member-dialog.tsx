@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { RoleDefinition } from "../../../typescript/src/index.ts";
+import type { RoleDefinition } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { accessText as text } from "../texts/access.ts";
 import { Dialog } from "../ui/dialog.tsx";

@@ -1,12 +1,13 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Invitation } from "../../../typescript/src/index.ts";
+import type { Invitation } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { type Rejection, RowProblem, reasonOf } from "../settings/row.tsx";
+import { type Rejection, RowProblem } from "../settings/row.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { roleName } from "../texts/en.ts";
 import { clockTime } from "../texts/format.ts";
 import { ListSection } from "../ui/list-section.tsx";
+import { reasonOf } from "../ui/requested.ts";
 import type { Listed } from "../ui/use-lists.ts";
 
 interface InvitationsProps {

@@ -1,15 +1,15 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { InvitationWithToken } from "../../../typescript/src/index.ts";
+import type { InvitationWithToken } from "#sdk";
+import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { accessText as text } from "../texts/access.ts";
 import { clockTime } from "../texts/format.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { SelectField } from "../ui/select-field.tsx";
 import type { AddMemberProps } from "./add-member-dialog.tsx";
-import { OneTimeText } from "../ui/one-time-text.tsx";
-import { requested } from "../ui/requested.ts";
 import { RoleField } from "./role-select.tsx";
 
 /** Validity that is chosen at first, in hours. */

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
-import type { ApiKey, ApiKeyWithSecret, Permission } from "../../../typescript/src/index.ts";
+import type { ApiKey, ApiKeyWithSecret, Permission } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { accessText as text } from "../texts/access.ts";
 import { dateOf } from "../texts/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { SelectField } from "../ui/select-field.tsx";
 import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
-import { requested } from "../ui/requested.ts";
 
 interface KeyDialogProps {
   readonly apiKey: ApiKey;

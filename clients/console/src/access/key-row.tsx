@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { ApiKey } from "../../../typescript/src/index.ts";
+import type { ApiKey } from "#sdk";
 import { now } from "../page/clock.ts";
 import { accessText as text } from "../texts/access.ts";
 import { clockTime, dateOf } from "../texts/format.ts";

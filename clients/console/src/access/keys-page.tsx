@@ -1,17 +1,17 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { ApiKey, ApiKeyWithSecret, Identity } from "../../../typescript/src/index.ts";
+import type { ApiKey, ApiKeyWithSecret, Identity } from "#sdk";
+import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { Dialog } from "../ui/dialog.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { DeleteKeyDialog, KeyDialog, RotateKeyDialog } from "./key-dialogs.tsx";
 import { KeyRow } from "./key-row.tsx";
-import { ListSection } from "../ui/list-section.tsx";
-import { OneTimeText } from "../ui/one-time-text.tsx";
-import { useApiKeys, useMembers } from "../ui/use-lists.ts";
 
 /** What the person does with a key. Without a key, they create one. */
 type Task = { readonly name: "edit"; readonly apiKey?: ApiKey } | { readonly name: "rotate" | "delete"; readonly apiKey: ApiKey };

@@ -1,13 +1,14 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Identity, Invitation, Member, RoleDefinition } from "../../../typescript/src/index.ts";
+import type { Identity, Invitation, Member, RoleDefinition } from "#sdk";
 import { client, may } from "../gateway/client.ts";
-import { type Rejection, RowProblem, reasonOf } from "../settings/row.tsx";
+import { type Rejection, RowProblem } from "../settings/row.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general, roleName } from "../texts/en.ts";
 import { dateOf } from "../texts/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { reasonOf } from "../ui/requested.ts";
 import { changeableMember } from "./member-rules.ts";
 import { RemoveMemberDialog } from "./remove-member-dialog.tsx";
 

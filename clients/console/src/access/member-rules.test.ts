@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Member, Permission, Role, RoleDefinition } from "../../../typescript/src/index.ts";
+import type { Member, Permission, Role, RoleDefinition } from "#sdk";
 import { assignableRoles, changeableMember, invitableRoles } from "./member-rules.ts";
 
 const member = (role: Role, customRole?: string) => ({ userId: role, role, ...(customRole === undefined ? {} : { customRole }) }) as Member;

@@ -1,4 +1,4 @@
-import type { Identity, Member, RoleDefinition } from "../../../typescript/src/index.ts";
+import type { Identity, Member, RoleDefinition } from "#sdk";
 
 /** The permissions of a person, and their role if it is one of the tenant's own. */
 type Person = Pick<Identity, "role" | "customRole" | "permissions">;

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Identity, Member } from "../../../typescript/src/index.ts";
+import type { Identity, Member } from "#sdk";
 import { hasAccounts } from "../gateway/authorization.ts";
 import { identity, may } from "../gateway/client.ts";
 import { SIGN_IN } from "../page/root.ts";
@@ -8,13 +8,13 @@ import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
 import { AddMemberDialog } from "./add-member-dialog.tsx";
 import { Invitations } from "./invitations.tsx";
 import { InviteDialog } from "./invite-dialog.tsx";
-import { ListSection } from "../ui/list-section.tsx";
 import { MemberRow } from "./member-row.tsx";
 import { assignableRoles, invitableRoles } from "./member-rules.ts";
-import { useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
 
 /** Whether people join by invitation. Otherwise everybody is the same person. */
 const hasInvitations = SIGN_IN !== null;

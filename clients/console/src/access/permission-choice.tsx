@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Permission } from "../../../typescript/src/index.ts";
+import type { Permission } from "#sdk";
 import { accessText as text } from "../texts/access.ts";
 import { type PermissionGroup, permissionGroups } from "./permission-groups.ts";
 

@@ -1,5 +1,5 @@
+import type { Permission } from "#sdk";
 import { PERMISSION_DESCRIPTIONS } from "../../../../generated/gateway/permissions.ts";
-import type { Permission } from "../../../typescript/src/index.ts";
 import { accessText as text } from "../texts/access.ts";
 
 /** Permissions about one kind of thing. */

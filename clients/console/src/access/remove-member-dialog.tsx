@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Member } from "../../../typescript/src/index.ts";
+import type { Member } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";

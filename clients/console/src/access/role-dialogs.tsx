@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
-import { GatewayError, type Permission, type RoleDefinition } from "../../../typescript/src/index.ts";
+import { GatewayError, type Permission, type RoleDefinition } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
-import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
 import { requested } from "../ui/requested.ts";
+import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
 
 interface RoleDialogProps {
   /** The role to change; undefined to create one. */

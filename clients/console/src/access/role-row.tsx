@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Identity, Member, RoleDefinition } from "../../../typescript/src/index.ts";
+import type { Identity, Member, RoleDefinition } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { accessText as text } from "../texts/access.ts";
 import { roleName } from "../texts/en.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { RoleDefinition } from "../../../typescript/src/index.ts";
+import type { RoleDefinition } from "#sdk";
 import { accessText as text } from "../texts/access.ts";
 import { roleName } from "../texts/en.ts";
 

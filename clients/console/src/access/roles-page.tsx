@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Identity, RoleDefinition } from "../../../typescript/src/index.ts";
+import type { Identity, RoleDefinition } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
 import { ListSection } from "../ui/list-section.tsx";
+import { useMembers, useRoles } from "../ui/use-lists.ts";
 import { DeleteRoleDialog, RoleDialog } from "./role-dialogs.tsx";
 import { RoleRow } from "./role-row.tsx";
-import { useMembers, useRoles } from "../ui/use-lists.ts";
 
 /** What the person does with a role. Without a role, they create one. */
 type Task = { readonly name: "edit"; readonly role?: RoleDefinition } | { readonly name: "delete"; readonly role: RoleDefinition };

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Agent, AgentCheck, AgentPricing } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { useAgents } from "../ui/use-lists.ts";
+import type { Agent, AgentCheck, AgentPricing } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { agentsText as text } from "../texts/agents.ts";
 import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { useAgents } from "../ui/use-lists.ts";
 
 /** The agent catalogue: what each agent is, what it lacks, and a button that tests it. */
 export function AgentsPage(): JSX.Element {

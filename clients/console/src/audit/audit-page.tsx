@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { AuditEntry } from "../../../typescript/src/index.ts";
+import type { AuditEntry } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";

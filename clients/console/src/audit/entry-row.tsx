@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import type { AuditEntry } from "../../../typescript/src/index.ts";
-import { changesOf, describeEntry } from "../../../typescript/src/view/index.ts";
+import type { AuditEntry } from "#sdk";
+import { changesOf, describeEntry } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";

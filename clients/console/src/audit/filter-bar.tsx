@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
-import { useMembers } from "../ui/use-lists.ts";
 import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
+import { useMembers } from "../ui/use-lists.ts";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";
 
 interface FilterBarProps {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import type { AuditEntry } from "../../../typescript/src/index.ts";
-import { describeEntry } from "../../../typescript/src/view/index.ts";
+import type { AuditEntry } from "#sdk";
+import { describeEntry } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { auditText as text } from "../texts/audit.ts";

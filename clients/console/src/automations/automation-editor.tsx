@@ -1,8 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Automation } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
-import { useAgents, useProjects } from "../ui/use-lists.ts";
+import type { Automation } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
@@ -11,7 +9,9 @@ import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
+import { useAgents, useProjects } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { changesOf, creationOf, type Draft, draftOf, EMPTY } from "./draft.ts";
 import { chosenExample, EXAMPLES } from "./examples.ts";
@@ -22,7 +22,7 @@ import { WorkFields } from "./work-fields.tsx";
 /** Creates an automation, or changes one. */
 export function AutomationEditorPage(): JSX.Element {
   const { value: page } = route;
-  const automationId = page.page === "automation-edit" ? page.automationId : null;
+  const automationId = "automationId" in page ? page.automationId : null;
   const [attempts, setAttempts] = useState(0);
   const { value: found, problem } = useLoaded(
     async () => (automationId === null ? null : (await rest.automations.read({ automationId })).body),

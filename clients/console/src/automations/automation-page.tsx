@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Automation } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Automation } from "#sdk";
 import { identity, may, nameOf } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
@@ -11,6 +10,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Menu } from "../ui/menu.tsx";
+import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { PlannedTimes } from "./planned-times.tsx";
@@ -88,7 +88,7 @@ function Actions({ automation, onChanged }: { automation: Automation; onChanged:
       {mayEnd && (
         <Menu label={text.moreActions} icon="more">
           {isOwn && (
-            <button type="button" onClick={() => open({ page: "automation-edit", automationId })}>
+            <button type="button" onClick={() => open({ page: "automationEdit", automationId })}>
               {text.edit}
             </button>
           )}

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Automation } from "../../../typescript/src/index.ts";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import type { Automation } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
@@ -13,6 +12,7 @@ import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { chosenExample, EXAMPLES, type Example } from "./examples.ts";
 import { RunNowButton } from "./run-now-button.tsx";
 import { RunState } from "./run-state.tsx";
@@ -89,7 +89,7 @@ function EmptyState(): JSX.Element {
 
 function begin(example: Example | null): void {
   chosenExample.value = example;
-  open({ page: "automation-edit", automationId: null });
+  open({ page: "automationEdit" });
 }
 
 function AutomationRow({ automation, onStarted }: { automation: Automation; onStarted: () => void }): JSX.Element {

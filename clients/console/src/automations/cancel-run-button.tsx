@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
-import { requested } from "../ui/requested.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 /** Stops a run that has not ended. */
 export function CancelRunButton({ runId, onChanged }: { runId: string; onChanged: () => void }): JSX.Element | null {

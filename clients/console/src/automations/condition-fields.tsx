@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { WebhookCondition, WebhookTrigger } from "../../../typescript/src/index.ts";
+import type { WebhookCondition, WebhookTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
 import { FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";

@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
-import type { RecordedStep } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { RecordedStep } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { clockTime } from "../texts/format.ts";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 /** Lets a person decide whether a run continues. */
 export function DecisionForm({ runId, step, onDecided }: { runId: string; step: RecordedStep; onDecided: () => void }): JSX.Element {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { AutomationStep } from "../../../typescript/src/index.ts";
+import type { AutomationStep } from "#sdk";
 import { creationOf, draftOf, freeName } from "./draft.ts";
 
 const agent = (name: string, after: string[]): AutomationStep => ({ type: "agent", name, after, prompt: name });

@@ -8,7 +8,7 @@ import type {
   CatchUpPolicy,
   NewAutomation,
   OverlapPolicy,
-} from "../../../typescript/src/index.ts";
+} from "#sdk";
 
 /** Start of a step: after all steps above, together with the step above, or after those that are named. */
 export type Start = "after" | "with" | readonly string[];

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { NewAutomation } from "../../../typescript/src/index.ts";
+import type { NewAutomation } from "#sdk";
 import { OWN_ZONE } from "./trigger-words.ts";
 
 /** An automation to begin with. */

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { AutomationTrigger } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { AutomationTrigger } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";
+import { requested } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { PlannedTimes } from "./planned-times.tsx";
 

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { RecordedRun } from "../../../typescript/src/index.ts";
+import type { RecordedRun } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";
@@ -77,7 +77,7 @@ function RunRow({ run, isWorkflow, onChanged }: { run: RecordedRun; isWorkflow: 
       </div>
       {isOpen(run) && <CancelRunButton runId={runId} onChanged={onChanged} />}
       {isWorkflow && startedAt !== undefined && (
-        <Link to={{ page: "automation-run", runId }} class="button small" aria-label={text.stepsOfRun(time)}>
+        <Link to={{ page: "automationRun", runId }} class="button small" aria-label={text.stepsOfRun(time)}>
           {text.openRun}
         </Link>
       )}

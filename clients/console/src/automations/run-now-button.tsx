@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
-import type { Automation } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Automation } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface RunNowButtonProps {
   readonly automation: Automation;

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { RecordedRun, RecordedStep } from "../../../typescript/src/index.ts";
+import type { RecordedRun, RecordedStep } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { may, nameOf } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -20,7 +20,7 @@ import { isOpen, useRunChanges } from "./use-run-changes.ts";
 /** A run with its steps. Here people decide whether it continues. */
 export function RunPage(): JSX.Element {
   const { value: page } = route;
-  const runId = page.page === "automation-run" ? page.runId : "";
+  const runId = page.page === "automationRun" ? page.runId : "";
   const [changes, setChanges] = useState(0);
   const reload = () => setChanges((count) => count + 1);
   const { value, problem } = useLoaded(async () => {

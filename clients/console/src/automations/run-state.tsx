@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { RecordedRun, RunStatus } from "../../../typescript/src/index.ts";
+import type { RecordedRun, RunStatus } from "#sdk";
 import { now } from "../page/clock.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { ago } from "../texts/format.ts";
@@ -37,7 +37,7 @@ export function RunState({ run, isLink = false }: { run: RecordedRun; isLink?: b
   const time = endedAt ?? startedAt ?? plannedAt;
   return (
     <>
-      {isLink && status === "waiting" ? <Link to={{ page: "automation-run", runId }}>{label}</Link> : label}
+      {isLink && status === "waiting" ? <Link to={{ page: "automationRun", runId }}>{label}</Link> : label}
       <time class="soft" dateTime={time}>
         {ago(Date.parse(time), now.value)}
       </time>

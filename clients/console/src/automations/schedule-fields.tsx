@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { ScheduleTrigger } from "../../../typescript/src/index.ts";
+import type { ScheduleTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
 import { cronOf, readCron, type SimpleSchedule, WEEKDAYS, type Weekday } from "../texts/simple-schedule.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";

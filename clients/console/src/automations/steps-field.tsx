@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Agent } from "../../../typescript/src/index.ts";
+import type { Agent } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";

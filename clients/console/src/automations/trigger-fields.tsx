@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookTrigger } from "../../../typescript/src/index.ts";
+import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
 import { WEEKDAYS } from "../texts/simple-schedule.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";

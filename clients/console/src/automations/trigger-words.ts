@@ -1,4 +1,4 @@
-import type { AutomationTrigger } from "../../../typescript/src/index.ts";
+import type { AutomationTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
 import { readCron } from "../texts/simple-schedule.ts";
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { RecordedRun } from "../../../typescript/src/index.ts";
+import type { RecordedRun } from "#sdk";
 import { client } from "../gateway/client.ts";
 
 /** Time in which the changes of several runs are gathered, in ms. */

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
-import { requested } from "../ui/requested.ts";
 import { CopyButton } from "../content/code-block.tsx";
 import { rest } from "../gateway/rest.ts";
 import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface WebhookAddressProps {
   readonly automationId: string;

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Agent, Project } from "../../../typescript/src/index.ts";
+import type { Agent, Project } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
 import { Choice, entriesOf, FieldRow } from "../ui/fields.tsx";
 import { Switch } from "../ui/switch.tsx";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
-import type { SessionOption } from "../../../typescript/src/index.ts";
-import type { AgentSettings } from "../../../typescript/src/view/index.ts";
+import type { SessionOption } from "#sdk";
+import type { AgentSettings } from "#sdk/view";
 import { client } from "../gateway/client.ts";
 import { text } from "../texts/en.ts";
 import { Menu } from "../ui/menu.tsx";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { AgentCommand } from "../../../typescript/src/index.ts";
+import type { AgentCommand } from "#sdk";
 import { text } from "../texts/en.ts";
 
 /** Returns the commands that a draft begins to name; none once it has more than a name. Pure. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { AgentCommand, Attachment } from "../../../typescript/src/index.ts";
+import type { AgentCommand, Attachment } from "#sdk";
 import { attach, detach, filesOf } from "../gateway/attachments.ts";
 import { connection } from "../gateway/client.ts";
 import { messageOf } from "../page/drafts.ts";

@@ -1,4 +1,4 @@
-import type { Attachment } from "../../../typescript/src/index.ts";
+import type { Attachment } from "#sdk";
 import { type AttachedFile, attachmentsOf, filesOf, release } from "../gateway/attachments.ts";
 import { joined, messageOf } from "../page/drafts.ts";
 

@@ -1,4 +1,4 @@
-import type { Media } from "../../../typescript/src/index.ts";
+import type { Media } from "#sdk";
 
 /** Returns where the content of a file is: at the gateway, in the session's workspace or elsewhere on the web; null if nowhere. Pure. */
 export function sourceOf({ data, url, path }: Media): "gateway" | "workspace" | "web" | null {

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Media } from "../../../typescript/src/index.ts";
+import type { Media } from "#sdk";
 import { connection } from "../gateway/client.ts";
 import { IMAGE_TYPE, loadMedia } from "../gateway/media.ts";
 import { route } from "../page/router.ts";

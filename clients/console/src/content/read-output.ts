@@ -1,4 +1,4 @@
-import type { TurnStarted } from "../../../typescript/src/index.ts";
+import type { TurnStarted } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { screenLines } from "./terminal-lines.ts";
 

@@ -1,8 +1,8 @@
 import Anser from "anser";
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { TurnStarted } from "../../../typescript/src/index.ts";
-import type { TerminalView } from "../../../typescript/src/view/index.ts";
+import type { TurnStarted } from "#sdk";
+import type { TerminalView } from "#sdk/view";
 import { showProblem } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { text } from "../texts/en.ts";

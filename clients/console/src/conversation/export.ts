@@ -1,4 +1,4 @@
-import type { Session } from "../../../typescript/src/index.ts";
+import type { Session } from "#sdk";
 import { saveFile } from "../page/save-file.ts";
 
 /** Saves the conversation of a session as a Markdown file. */

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { NoteEvent } from "../../../typescript/src/view/index.ts";
+import type { NoteEvent } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { nameOf } from "../gateway/client.ts";
 import { text } from "../texts/en.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import type { SessionView } from "../../../typescript/src/view/index.ts";
-import { changeOf } from "../../../typescript/src/view/index.ts";
+import type { SessionView } from "#sdk/view";
+import { changeOf } from "#sdk/view";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { PlanEntry } from "../../../typescript/src/index.ts";
+import type { PlanEntry } from "#sdk";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 

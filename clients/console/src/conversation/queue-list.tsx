@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { QueuedTurn } from "../../../typescript/src/index.ts";
+import type { QueuedTurn } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { client, identity, may } from "../gateway/client.ts";
 import { draftOf } from "../page/drafts.ts";

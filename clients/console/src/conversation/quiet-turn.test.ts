@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { TurnView } from "../../../typescript/src/view/index.ts";
+import type { TurnView } from "#sdk/view";
 import { isQuiet } from "./quiet-turn.ts";
 
 const turn = (prompt: string, answer: string, end = "turn_complete") =>

@@ -1,4 +1,4 @@
-import type { TurnView } from "../../../typescript/src/view/index.ts";
+import type { TurnView } from "#sdk/view";
 
 /** Answer by which agents tell automations that there is nothing to report. */
 const NOTHING = "NOTHING_TO_REPORT";

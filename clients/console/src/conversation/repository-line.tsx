@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Session } from "../../../typescript/src/index.ts";
+import type { Session } from "#sdk";
 import { text } from "../texts/en.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { SessionView } from "../../../typescript/src/view/index.ts";
+import type { SessionView } from "#sdk/view";
 import { identity } from "../gateway/client.ts";
 import { announce } from "../page/announce.ts";
 import { answerOfOthers } from "../requests/answer-of-others.ts";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Session } from "../../../typescript/src/index.ts";
-import type { SessionView } from "../../../typescript/src/view/index.ts";
+import type { Session } from "#sdk";
+import type { SessionView } from "#sdk/view";
 import { agentTitle } from "../gateway/agents.ts";
 import { client, may } from "../gateway/client.ts";
 import { attempt } from "../page/problems.ts";

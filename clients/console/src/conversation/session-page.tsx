@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { GatewayError, type TurnStarted } from "../../../typescript/src/index.ts";
-import type { SessionView, TurnView } from "../../../typescript/src/view/index.ts";
+import { GatewayError, type TurnStarted } from "#sdk";
+import type { SessionView, TurnView } from "#sdk/view";
 import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
 import { Composer, type Message } from "../composer/composer.tsx";

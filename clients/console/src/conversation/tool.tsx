@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { DiffBlock, ToolContent, TurnStarted } from "../../../typescript/src/index.ts";
-import { type ToolItem, titleOf } from "../../../typescript/src/view/index.ts";
+import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
+import { type ToolItem, titleOf } from "#sdk/view";
 import { FileDiff } from "../content/diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";

@@ -1,5 +1,5 @@
-import type { ApprovalResolved, PendingRequest, QuestionAnswered, QuestionRequested } from "../../../typescript/src/index.ts";
-import type { ToolItem, TurnItem } from "../../../typescript/src/view/index.ts";
+import type { ApprovalResolved, PendingRequest, QuestionAnswered, QuestionRequested } from "#sdk";
+import type { ToolItem, TurnItem } from "#sdk/view";
 
 /** A part of a turn as it is drawn. */
 export type TurnPart =

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { QuestionAnswered, QuestionRequested, TurnStarted } from "../../../typescript/src/index.ts";
-import type { ThoughtItem, ToolItem, TurnView } from "../../../typescript/src/view/index.ts";
+import type { QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
+import type { ThoughtItem, ToolItem, TurnView } from "#sdk/view";
 import { CopyButton } from "../content/code-block.tsx";
 import { Markdown } from "../content/markdown.tsx";
 import { MediaView } from "../content/media.tsx";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { SessionView } from "../../../typescript/src/view/index.ts";
+import type { SessionView } from "#sdk/view";
 import type { OpenSession } from "../gateway/open-session.ts";
 
 /**

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
-import { type Credential, GatewayError } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import { type Credential, GatewayError } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { credentialsText as text } from "../texts/credentials.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface DialogProps {
   readonly onDone: () => void;

@@ -1,15 +1,15 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Credential } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { useCredentials, useMembers } from "../ui/use-lists.ts";
+import type { Credential } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { credentialsText as text } from "../texts/credentials.ts";
 import { text as general } from "../texts/en.ts";
 import { clockTime, dateOf } from "../texts/format.ts";
 import { containsWords } from "../texts/search.ts";
+import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
+import { useCredentials, useMembers } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
 
 /** What the person does with a credential. Without one, they store a new one. */

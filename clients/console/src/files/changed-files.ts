@@ -1,5 +1,5 @@
-import type { ChangedFile, SessionView, TurnView } from "../../../typescript/src/view/index.ts";
-import { changeOf } from "../../../typescript/src/view/index.ts";
+import type { ChangedFile, SessionView, TurnView } from "#sdk/view";
+import { changeOf } from "#sdk/view";
 
 /** The change of a file between two of its versions. */
 export interface FileChange {

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { GatewayError } from "../../../typescript/src/index.ts";
-import type { SessionView } from "../../../typescript/src/view/index.ts";
+import { GatewayError } from "#sdk";
+import type { SessionView } from "#sdk/view";
 import { FileDiff } from "../content/diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { may } from "../gateway/client.ts";

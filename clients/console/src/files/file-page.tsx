@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { FileIteration } from "../../../typescript/src/index.ts";
+import type { FileIteration } from "#sdk";
 import { Code, CopyButton } from "../content/code-block.tsx";
 import { Lines } from "../content/diff.tsx";
 import { diffOf } from "../content/diff-parts.ts";

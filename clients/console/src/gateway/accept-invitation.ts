@@ -1,4 +1,4 @@
-import { GatewayError, RestClient } from "../../../typescript/src/index.ts";
+import { GatewayError, RestClient } from "#sdk";
 import { ROOT } from "../page/root.ts";
 import { accessText as text } from "../texts/access.ts";
 

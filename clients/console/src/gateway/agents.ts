@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { Agent } from "../../../typescript/src/index.ts";
+import type { Agent } from "#sdk";
 
 /** The agents that sessions can be created with. Null until they are known. */
 export const agents = signal<readonly Agent[] | null>(null);

@@ -1,5 +1,5 @@
 import { effect, type Signal, signal } from "@preact/signals";
-import type { Attachment, Media } from "../../../typescript/src/index.ts";
+import type { Attachment, Media } from "#sdk";
 import { IMAGE_TYPE, loadMedia } from "./media.ts";
 import { connected } from "./patience.ts";
 

@@ -1,4 +1,4 @@
-import { expiryOf } from "../../../typescript/src/shared/token.ts";
+import { expiryOf } from "#sdk/shared/token";
 import { type Issuer, ROOT, SIGN_IN } from "../page/root.ts";
 import { chosenTenant } from "../page/tenant.ts";
 import { requestToken, TokenRejectedError } from "./token-endpoint.ts";

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { DiminuendoClient, type Identity, type Permission, type StateChange } from "../../../typescript/src/index.ts";
+import { DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { text } from "../texts/en.ts";
 import { signInAgain, token } from "./token.ts";

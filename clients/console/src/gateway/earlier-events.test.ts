@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { DurableEvent, PendingRequest, TurnStarted } from "../../../typescript/src/index.ts";
-import { advance, EMPTY_VIEW, prepend, type SessionView } from "../../../typescript/src/view/index.ts";
-import { logOf } from "../../../typescript/src/view/testing/log-of.ts";
+import type { DurableEvent, PendingRequest, TurnStarted } from "#sdk";
+import { advance, EMPTY_VIEW, prepend, type SessionView } from "#sdk/view";
+import { logOf } from "#sdk/view/testing/log-of";
 import { KEPT_ITEMS, MAX_ITEMS, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
 
 /** A turn with a request that is open, and then with this many finished tool calls. */

@@ -1,5 +1,5 @@
-import type { PendingRequest, TurnStarted } from "../../../typescript/src/index.ts";
-import type { SessionView, TurnItem, TurnView } from "../../../typescript/src/view/index.ts";
+import type { PendingRequest, TurnStarted } from "#sdk";
+import type { SessionView, TurnItem, TurnView } from "#sdk/view";
 
 /*
  * A long turn is loaded from its end, and loses its first items while the page stays open. People still see its prompt and what it asks.

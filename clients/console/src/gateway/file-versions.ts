@@ -1,4 +1,4 @@
-import type { FileContent, Media } from "../../../typescript/src/index.ts";
+import type { FileContent, Media } from "#sdk";
 import { client } from "./client.ts";
 
 /** A version of a file: text, an image, or only its size if it is neither. */

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { InboxEntry } from "../../../typescript/src/index.ts";
+import type { InboxEntry } from "#sdk";
 import { client } from "./client.ts";
 
 /** Number of notifications among which open decisions are looked for. */

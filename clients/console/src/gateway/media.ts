@@ -1,4 +1,4 @@
-import type { Media } from "../../../typescript/src/index.ts";
+import type { Media } from "#sdk";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { token } from "./token.ts";
 

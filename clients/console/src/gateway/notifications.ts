@@ -1,8 +1,8 @@
-import type { PendingRequest, Session } from "../../../typescript/src/index.ts";
+import type { PendingRequest, Session } from "#sdk";
 import { preferences } from "../page/preferences.ts";
 import { attempt } from "../page/problems.ts";
 import { ROOT } from "../page/root.ts";
-import { open } from "../page/router.ts";
+import { open, pages } from "../page/router.ts";
 import { pathOf, readPath } from "../page/routes.ts";
 import type { NotificationTarget } from "../service-worker.ts";
 import { text } from "../texts/en.ts";
@@ -27,13 +27,13 @@ let worker: Promise<ServiceWorkerRegistration> | undefined;
 export function notifyOfRequests(): void {
   if (!canNotify) return;
   onRequest.add((session, request) => attempt(notify(session, request)));
-  navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<NotificationTarget>) => open(readPath(data.path)));
+  navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<NotificationTarget>) => open(readPath(pages, data.path)));
 }
 
 async function notify({ id: sessionId, name }: Session, request: PendingRequest): Promise<void> {
   if (!document.hidden || !preferences.value.notifications || Notification.permission !== "granted") return;
   const body = request.type === "permission_requested" ? text.asksToDo(request.title) : request.question;
-  const data: NotificationTarget = { path: pathOf({ page: "conversation", sessionId }) };
+  const data: NotificationTarget = { path: pathOf(pages, { page: "conversation", sessionId }) };
   // The tag replaces an earlier notification of the same request, for instance of another tab.
   await (await startWorker()).showNotification(name, { body, tag: `${sessionId} ${request.requestId}`, data });
 }

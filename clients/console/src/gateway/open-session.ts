@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
-import type { Attachment, Cursor, DurableEvent, History, JoinedSession, TurnStarted } from "../../../typescript/src/index.ts";
-import { advance, EMPTY_VIEW, keepLatest, prepend, type SessionView, type ViewEvent } from "../../../typescript/src/view/index.ts";
+import type { Attachment, Cursor, DurableEvent, History, JoinedSession, TurnStarted } from "#sdk";
+import { advance, EMPTY_VIEW, keepLatest, prepend, type SessionView, type ViewEvent } from "#sdk/view";
 import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
 import { text } from "../texts/en.ts";

@@ -1,4 +1,4 @@
-import { ClosedError, ConnectionLostError, RequestTimeoutError } from "../../../typescript/src/index.ts";
+import { ClosedError, ConnectionLostError, RequestTimeoutError } from "#sdk";
 import { client, closedBy } from "./client.ts";
 
 /** Resolves when there is a connection. That takes as long as the network is away, or the person needs to sign in. @throws Error if the client was closed permanently */

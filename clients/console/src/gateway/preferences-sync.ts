@@ -1,4 +1,4 @@
-import { ClosedError, ConfigClient } from "../../../typescript/src/index.ts";
+import { ClosedError, ConfigClient } from "#sdk";
 import { apply, changed, early, type Preferences } from "../page/preferences.ts";
 import { connectionOptions } from "./client.ts";
 import { connected } from "./patience.ts";

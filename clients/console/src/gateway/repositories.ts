@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { RepositoryReference } from "../../../typescript/src/index.ts";
+import type { RepositoryReference } from "#sdk";
 import { may } from "./client.ts";
 
 /** Whether the tenant is connected to GitHub. */

@@ -1,4 +1,4 @@
-import type { TurnView } from "../../../typescript/src/view/index.ts";
+import type { TurnView } from "#sdk/view";
 import { draftOf, focusComposer } from "../page/drafts.ts";
 import { text } from "../texts/en.ts";
 import { attachAgain, attachmentsOf, detach, filesOf } from "./attachments.ts";

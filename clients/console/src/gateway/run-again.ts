@@ -1,4 +1,4 @@
-import type { TurnStarted } from "../../../typescript/src/index.ts";
+import type { TurnStarted } from "#sdk";
 import { messageOf } from "../page/drafts.ts";
 import { attachAgain, attachmentsOf, detach } from "./attachments.ts";
 import type { OpenSession } from "./open-session.ts";

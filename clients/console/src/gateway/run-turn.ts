@@ -1,5 +1,5 @@
-import type { Ack, Attachment } from "../../../typescript/src/index.ts";
-import { randomId } from "../../../typescript/src/shared/random-id.ts";
+import type { Ack, Attachment } from "#sdk";
+import { randomId } from "#sdk/shared/random-id";
 import { client } from "./client.ts";
 import { untilAnswered } from "./patience.ts";
 

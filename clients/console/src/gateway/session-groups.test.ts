@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PendingRequest, Session, SessionActivity } from "../../../typescript/src/index.ts";
+import type { PendingRequest, Session, SessionActivity } from "#sdk";
 import { groupSessions } from "./session-groups.ts";
 
 function entry(name: string, fields: Partial<SessionActivity> = {}, session: Partial<Session> = {}): SessionActivity {

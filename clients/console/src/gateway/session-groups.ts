@@ -1,4 +1,4 @@
-import type { SessionActivity } from "../../../typescript/src/index.ts";
+import type { SessionActivity } from "#sdk";
 
 export interface SessionGroups {
   /** Sessions whose agents wait for a person, the one that waits longest first. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Session } from "../../../typescript/src/index.ts";
+import type { Session } from "#sdk";
 import { type SessionPage, SessionPages } from "./session-pages.ts";
 
 /** A list with two sessions a page, named by their numbers. */

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { Session } from "../../../typescript/src/index.ts";
+import type { Session } from "#sdk";
 
 /** A page of the gateway's list of sessions. */
 export interface SessionPage {

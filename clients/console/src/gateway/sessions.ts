@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
-import { idle } from "../../../typescript/src/gateway/activity-watch.ts";
-import { ActivityWatch, type PendingRequest, type Session, type SessionActivity } from "../../../typescript/src/index.ts";
+import { ActivityWatch, type PendingRequest, type Session, type SessionActivity } from "#sdk";
+import { idle } from "#sdk/gateway/activity-watch";
 import { oncePerFrame } from "../page/frames.ts";
 import { discardFiles } from "./attachments.ts";
 import { client } from "./client.ts";

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { GatewayError } from "../../../typescript/src/index.ts";
+import { GatewayError } from "#sdk";
 
 /** A sign-in that actions wait for. */
 export interface StepUp {

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { GatewayClaim } from "../../../typescript/src/index.ts";
+import type { GatewayClaim } from "#sdk";
 import { sessions } from "../gateway/sessions.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { Link } from "../ui/link.tsx";

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { GatewayStatus } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
+import type { GatewayStatus } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
+import { ListSection } from "../ui/list-section.tsx";
 import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";
 

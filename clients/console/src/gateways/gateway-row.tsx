@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { GatewayStatus } from "../../../typescript/src/index.ts";
+import type { GatewayStatus } from "#sdk";
 import { clockTime } from "../texts/format.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { Dot } from "../ui/status.tsx";

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { GatewayStatus } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { requested } from "../ui/requested.ts";
+import type { GatewayStatus } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { text as general } from "../texts/en.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { containsWords } from "../texts/search.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
 import { MoreRow } from "./claim-parts.tsx";
 import { ClaimsSection } from "./claims-section.tsx";
 import { GatewayRow } from "./gateway-row.tsx";

@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Takeover } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
+import type { Takeover } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../texts/format.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { Failure } from "../ui/failure.tsx";
+import { ListSection } from "../ui/list-section.tsx";
 import { Dot } from "../ui/status.tsx";
 import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { GatewayError } from "../../../typescript/src/index.ts";
+import { GatewayError } from "#sdk";
 import type { Listed } from "../ui/use-lists.ts";
 
 /** Pause between two requests for a list, in ms. */

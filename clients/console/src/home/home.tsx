@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Agent } from "../../../typescript/src/index.ts";
+import type { Agent } from "#sdk";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { agents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";

@@ -1,4 +1,4 @@
-import { type Attachment, GatewayError, type NewSession, type Session } from "../../../typescript/src/index.ts";
+import { type Attachment, GatewayError, type NewSession, type Session } from "#sdk";
 import { client, may } from "../gateway/client.ts";
 import { connected } from "../gateway/patience.ts";
 import { runTurn } from "../gateway/run-turn.ts";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Export, ExportExtent } from "../../../typescript/src/index.ts";
+import type { Export, ExportExtent } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Import, ImportReport } from "../../../typescript/src/index.ts";
+import type { Import, ImportReport } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { importExportText as text } from "../texts/import-export.ts";

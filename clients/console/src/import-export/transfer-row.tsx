@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Export, Import, TransferProblem } from "../../../typescript/src/index.ts";
-import { isOpen, positionOf, summaryOf } from "../../../typescript/src/view/transfer-text.ts";
+import type { Export, Import, TransferProblem } from "#sdk";
+import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../texts/format.ts";

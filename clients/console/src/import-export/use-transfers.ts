@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
-import type { Export, Import } from "../../../typescript/src/index.ts";
-import { isOpen } from "../../../typescript/src/view/transfer-text.ts";
+import type { Export, Import } from "#sdk";
+import { isOpen } from "#sdk/view/transfer-text";
 import { type Listed, useListed } from "../ui/use-lists.ts";
 
 /** Number of exports, and of imports, that are shown. */

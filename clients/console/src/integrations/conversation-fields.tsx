@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Integration } from "../../../typescript/src/index.ts";
-import { useMembers, useProjects } from "../ui/use-lists.ts";
+import type { Integration } from "#sdk";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { SelectField } from "../ui/select-field.tsx";
+import { useMembers, useProjects } from "../ui/use-lists.ts";
 
 /** Fields of services in which people talk to agents: which agent answers, in which project, and whom. */
 export function ConversationFields({ integration }: { readonly integration: Integration }): JSX.Element {

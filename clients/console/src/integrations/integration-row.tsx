@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Integration } from "../../../typescript/src/index.ts";
+import type { Integration } from "#sdk";
 import { integrationText as text } from "../texts/integrations.ts";
 import { Menu } from "../ui/menu.tsx";
 

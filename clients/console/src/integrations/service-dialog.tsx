@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from "preact";
-import type { Integration, NewIntegration } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Integration, NewIntegration } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 /** Properties of a dialog that connects a service. */
 export interface IntegrationDialogProps {

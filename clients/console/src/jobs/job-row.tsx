@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Job, JobState } from "../../../typescript/src/index.ts";
+import type { Job, JobState } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { clockTime } from "../texts/format.ts";
 import { jobsText as text } from "../texts/jobs.ts";

@@ -1,8 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Job, JobState } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
-import { useMembers } from "../ui/use-lists.ts";
+import type { Job, JobState } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
@@ -11,7 +9,9 @@ import { text as general } from "../texts/en.ts";
 import { jobsText as text } from "../texts/jobs.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
+import { useMembers } from "../ui/use-lists.ts";
 import { JobRow } from "./job-row.tsx";
 import { useJobs } from "./use-jobs.ts";
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Job, JobState } from "../../../typescript/src/index.ts";
+import type { Job, JobState } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
 

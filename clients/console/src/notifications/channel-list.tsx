@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { NotificationChannel, NotificationSettings } from "../../../typescript/src/index.ts";
+import type { NotificationChannel, NotificationSettings } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { canPush, endPush, isPushed, startPush } from "../gateway/push.ts";
 import { rest } from "../gateway/rest.ts";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { InboxEntry } from "../../../typescript/src/index.ts";
+import type { InboxEntry } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { NotificationChannel, NotificationChannels, NotificationSettings } from "../../../typescript/src/index.ts";
+import type { NotificationChannel, NotificationChannels, NotificationSettings } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { NotificationSettings } from "../../../typescript/src/index.ts";
+import type { NotificationSettings } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { notificationsText as text } from "../texts/notifications.ts";

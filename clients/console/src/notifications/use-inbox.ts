@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { InboxEntry } from "../../../typescript/src/index.ts";
+import type { InboxEntry } from "#sdk";
 import { changes } from "../gateway/inbox.ts";
 import { rest } from "../gateway/rest.ts";
 import { useLoaded } from "../ui/use-loaded.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Readiness } from "../../../typescript/src/index.ts";
+import type { Readiness } from "#sdk";
 import { groups } from "../gateway/sessions.ts";
 import { ROOT } from "../page/root.ts";
 import { text } from "../texts/en.ts";

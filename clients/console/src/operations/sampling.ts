@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { type Readiness, UnexpectedAnswerError } from "../../../typescript/src/index.ts";
+import { type Readiness, UnexpectedAnswerError } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { operationsText } from "../texts/operations.ts";
 import { MAX_MS, readMetrics, type Sample } from "./metrics.ts";

@@ -1,20 +1,30 @@
 import { signal } from "@preact/signals";
+import type { Page, Pages } from "../page-declaration.ts";
 import { ROOT } from "./root.ts";
 import { pathOf, type Route, readPath } from "./routes.ts";
 
-/** The current page. */
-export const route = signal<Route>(current());
+/** All pages. They are passed in, because their components import the router. */
+export let pages: Pages = {};
 
-addEventListener("popstate", () => {
-  route.value = current();
-});
+/** The current page. */
+export const route = signal<Route>({ page: "unknown" });
 
 /** Whether the current page was opened by a key that also opens the next one. The focus then stays out of text fields. */
 export let isStepping = false;
 
+/** Follows the browser's address from now on. */
+export function startRouter(declared: Pages): void {
+  pages = declared;
+  const read = () => {
+    route.value = readPath(pages, location.pathname.slice(ROOT.pathname.length));
+  };
+  addEventListener("popstate", read);
+  read();
+}
+
 /** Returns the address of a page, for links. */
 export function addressOf(target: Route): string {
-  return new URL(pathOf(target), ROOT).pathname + ("query" in target ? target.query : "");
+  return new URL(pathOf(pages, target), ROOT).pathname + (target.query ?? "");
 }
 
 /** Opens a page. @param replace leave out the current page when going back @param step see `isStepping` */
@@ -25,6 +35,20 @@ export function open(target: Route, replace = false, step = false): void {
   route.value = target;
 }
 
-function current(): Route {
-  return readPath(location.pathname.slice(ROOT.pathname.length));
+/** A page with a title and an address without parameters. */
+export interface MenuPage extends Page {
+  readonly title: string;
+  readonly to: Route;
+  /** Whether it is a tab of the settings. */
+  readonly isTab: boolean;
+}
+
+/** Returns the pages that menus can list, in their order. */
+export function menuPages(): MenuPage[] {
+  const listed = Object.entries(pages).flatMap(([name, page]) => {
+    const [path = ""] = page.paths;
+    if (page.title === undefined || /[:*]/.test(path)) return [];
+    return [{ ...page, title: page.title, to: { page: name } as Route, isTab: path.startsWith("settings") }];
+  });
+  return listed.sort(({ position: one = Number.MAX_VALUE }, { position: other = Number.MAX_VALUE }) => one - other);
 }

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import * as PAGES from "../pages.ts";
 import { pathOf, readPath } from "./routes.ts";
 
 const ID = "11111111-1111-4111-8111-111111111111";
@@ -14,10 +15,10 @@ test.each([
   ["settings/members/", { page: "members" }],
   ["operations/", { page: "operations" }],
   ["automations", { page: "automations" }],
-  ["automations/new", { page: "automation-edit", automationId: null }],
+  ["automations/new", { page: "automationEdit" }],
   [`automations/${ID}`, { page: "automation", automationId: ID }],
-  [`automations/${ID}/edit`, { page: "automation-edit", automationId: ID }],
-  [`automation-runs/${ID}`, { page: "automation-run", runId: ID }],
+  [`automations/${ID}/edit`, { page: "automationEdit", automationId: ID }],
+  [`automation-runs/${ID}`, { page: "automationRun", runId: ID }],
   ["automation-runs", { page: "unknown" }],
   [`automations/${ID}/more`, { page: "unknown" }],
   [`automation-runs/${ID}/edit`, { page: "unknown" }],
@@ -29,7 +30,16 @@ test.each([
   ["settings/more", { page: "unknown" }],
   ["docs", { page: "unknown" }],
 ])("%j is the address of %j", (path, route) => {
-  expect(readPath(path)).toEqual(route);
+  expect(readPath(PAGES, path)).toEqual(route);
+});
+
+test("each address of each page leads to it, and back", () => {
+  for (const [page, { paths }] of Object.entries(PAGES)) {
+    for (const path of paths.map((pattern) => pattern.replace(/[:*]/g, ""))) {
+      const route = readPath(PAGES, path);
+      expect([route.page, pathOf(PAGES, route)]).toEqual([page, path]);
+    }
+  }
 });
 
 test("every file has an address that leads back to it", () => {
@@ -37,7 +47,7 @@ test("every file has an address that leads back to it", () => {
   fc.assert(
     fc.property(fc.array(segment, { minLength: 1, maxLength: 4 }), (segments) => {
       const route = { page: "file", sessionId: ID, path: segments.join("/") } as const;
-      expect(readPath(pathOf(route))).toEqual(route);
+      expect(readPath(PAGES, pathOf(PAGES, route))).toEqual(route);
     }),
   );
 });

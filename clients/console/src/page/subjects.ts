@@ -1,4 +1,4 @@
-import { pathOf, type Route } from "./routes.ts";
+import type { Route } from "./routes.ts";
 
 /** Returns the page about a resource; null if there is none. Pure. @param subject path of the resource, as in the journal */
 export function routeAbout(subject: string): Route | null {
@@ -9,7 +9,7 @@ export function routeAbout(subject: string): Route | null {
     case "automations":
       return { page: "automation", automationId: id };
     case "automation-runs":
-      return { page: "automation-run", runId: id };
+      return { page: "automationRun", runId: id };
     case "rooms":
       return { page: "room", roomId: id };
     case "jobs":
@@ -26,9 +26,4 @@ export function routeAbout(subject: string): Route | null {
     default:
       return null;
   }
-}
-
-/** Returns the path of the page about a resource, relative to the gateway; that of the inbox if there is none. Pure. */
-export function pageAbout(subject: string): string {
-  return pathOf(routeAbout(subject) ?? { page: "inbox" });
 }

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
-import type { Project, RepositoryReference } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Project, RepositoryReference } from "#sdk";
 import { agents } from "../gateway/agents.ts";
 import { repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { projectsText as text } from "../texts/projects.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { SelectField } from "../ui/select-field.tsx";
 
 interface ProjectDialogProps {

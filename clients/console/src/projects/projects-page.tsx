@@ -1,9 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Project } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { requested } from "../ui/requested.ts";
-import { useProjects } from "../ui/use-lists.ts";
+import type { Project } from "#sdk";
 import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { chosenProject, chosenRepository, repositoryName } from "../gateway/repositories.ts";
@@ -15,6 +12,9 @@ import { text as general } from "../texts/en.ts";
 import { projectsText as text } from "../texts/projects.ts";
 import { containsWords } from "../texts/search.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
+import { useProjects } from "../ui/use-lists.ts";
 import { ProjectDialog } from "./project-dialog.tsx";
 
 type Task = { readonly name: "edit"; readonly project?: Project } | { readonly name: "delete"; readonly project: Project };

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { GithubPullRequest, Session } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { GithubPullRequest, Session } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { addressOf } from "../page/router.ts";
 import { projectsText as text } from "../texts/projects.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface PullRequestDialogProps {
   readonly session: Session;

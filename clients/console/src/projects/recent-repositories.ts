@@ -1,4 +1,4 @@
-import type { RepositoryReference } from "../../../typescript/src/index.ts";
+import type { RepositoryReference } from "#sdk";
 
 const KEY = "console.repositories";
 /** Number of repositories that are remembered in this browser. */

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { GithubIssue, GithubRepository } from "../../../typescript/src/index.ts";
+import type { GithubIssue, GithubRepository } from "#sdk";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { text as general } from "../texts/en.ts";

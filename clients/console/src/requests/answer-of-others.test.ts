@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { DurableEvent } from "../../../typescript/src/index.ts";
-import { advance, EMPTY_VIEW } from "../../../typescript/src/view/index.ts";
+import type { DurableEvent } from "#sdk";
+import { advance, EMPTY_VIEW } from "#sdk/view";
 import { answerOfOthers } from "./answer-of-others.ts";
 
 const sessionId = "11111111-1111-4111-8111-111111111111";

@@ -1,5 +1,5 @@
-import type { ApprovalResolved, QuestionAnswered } from "../../../typescript/src/index.ts";
-import type { SessionView } from "../../../typescript/src/view/index.ts";
+import type { ApprovalResolved, QuestionAnswered } from "#sdk";
+import type { SessionView } from "#sdk/view";
 
 /** User ID of answers that the gateway gives itself, for example when a turn is stopped. */
 export const GATEWAY = "system";

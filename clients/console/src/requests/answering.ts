@@ -1,6 +1,6 @@
 import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { type Answer, GatewayError, type PendingRequest } from "../../../typescript/src/index.ts";
+import { type Answer, GatewayError, type PendingRequest } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { untilAnswered } from "../gateway/patience.ts";
 import { text } from "../texts/en.ts";

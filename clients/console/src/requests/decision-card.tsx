@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { InboxEntry } from "../../../typescript/src/index.ts";
+import type { InboxEntry } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { now } from "../page/clock.ts";
 import type { Route } from "../page/routes.ts";

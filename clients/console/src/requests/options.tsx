@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { PendingRequest } from "../../../typescript/src/index.ts";
+import type { PendingRequest } from "#sdk";
 import { Key } from "../ui/key.tsx";
 import type { Answering } from "./answering.ts";
 

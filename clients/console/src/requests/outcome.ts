@@ -1,4 +1,4 @@
-import type { ApprovalResolved } from "../../../typescript/src/index.ts";
+import type { ApprovalResolved } from "#sdk";
 import { nameOf } from "../gateway/client.ts";
 import { text } from "../texts/en.ts";
 import { GATEWAY } from "./answer-of-others.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { QuestionRequested } from "../../../typescript/src/index.ts";
+import type { QuestionRequested } from "#sdk";
 import { text } from "../texts/en.ts";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";

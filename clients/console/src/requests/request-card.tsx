@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
-import type { PendingRequest } from "../../../typescript/src/index.ts";
+import type { PendingRequest } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { announce } from "../page/announce.ts";

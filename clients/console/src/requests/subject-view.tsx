@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { PermissionRequested, ToolContent } from "../../../typescript/src/index.ts";
+import type { PermissionRequested, ToolContent } from "#sdk";
 import { FileDiff } from "../content/diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { text } from "../texts/en.ts";

@@ -1,4 +1,4 @@
-import type { PermissionRequested } from "../../../typescript/src/index.ts";
+import type { PermissionRequested } from "#sdk";
 import { excerptOf } from "./excerpt.ts";
 
 /** Characters that a word of a command may have without quotes. */

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { PendingRequest, Session, SessionActivity } from "../../../typescript/src/index.ts";
+import type { PendingRequest, Session, SessionActivity } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { now } from "../page/clock.ts";

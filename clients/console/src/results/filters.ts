@@ -1,4 +1,4 @@
-import type { RestClient, SearchFacets } from "../../../typescript/src/index.ts";
+import type { RestClient, SearchFacets } from "#sdk";
 
 export type SearchRequest = Parameters<RestClient["search"]["find"]>[0];
 export type Facet = keyof SearchFacets;

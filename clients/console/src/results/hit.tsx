@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { MarkedText, SearchHit, SearchType } from "../../../typescript/src/index.ts";
+import type { MarkedText, SearchHit, SearchType } from "#sdk";
 import { may, nameOf } from "../gateway/client.ts";
 import type { Route } from "../page/routes.ts";
 import { clockTime, dateOf } from "../texts/format.ts";

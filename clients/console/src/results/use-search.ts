@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { SearchPage } from "../../../typescript/src/index.ts";
+import type { SearchPage } from "#sdk";
 import type { SearchRequest } from "./filters.ts";
 
 /** Time without a key after which the gateway is asked, in ms. */

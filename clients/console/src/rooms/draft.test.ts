@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Room } from "../../../typescript/src/index.ts";
+import type { Room } from "#sdk";
 import { changesOf, draftOf, idOf, NEW_EVENT, settingsOf } from "./draft.ts";
 import { dataOf, textOf } from "./event-data.ts";
 

@@ -1,4 +1,4 @@
-import type { NewRoom, Room, RoomAgent, RoomEventDefinition, RoomPatch } from "../../../typescript/src/index.ts";
+import type { NewRoom, Room, RoomAgent, RoomEventDefinition, RoomPatch } from "#sdk";
 import { roomsText as text } from "../texts/rooms.ts";
 
 /** An event as it is typed. */

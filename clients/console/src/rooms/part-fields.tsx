@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useAgents } from "../ui/use-lists.ts";
 import { may } from "../gateway/client.ts";
 import { roomsText as text } from "../texts/rooms.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { useAgents } from "../ui/use-lists.ts";
 import { type AgentDraft, type EventDraft, NEW_EVENT } from "./draft.ts";
 
 const MAX_EVENTS = 50;

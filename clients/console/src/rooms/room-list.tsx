@@ -1,7 +1,5 @@
 import type { JSX } from "preact";
-import type { RoomSummary } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import type { RoomSummary } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
@@ -9,11 +7,13 @@ import { text as general } from "../texts/en.ts";
 import { roomsText as text } from "../texts/rooms.ts";
 import { containsWords } from "../texts/search.ts";
 import { Link } from "../ui/link.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 
 /** All rooms that the person may see. */
 export function RoomListPage(): JSX.Element {
   const create = may("room:create") && (
-    <Link to={{ page: "new-room" }} class="button primary">
+    <Link to={{ page: "newRoom" }} class="button primary">
       {text.create}
     </Link>
   );

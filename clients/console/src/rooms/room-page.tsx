@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummary } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummary } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { Scroller } from "../conversation/scroller.tsx";
 import { identity, may, nameOf } from "../gateway/client.ts";
@@ -15,6 +14,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Menu } from "../ui/menu.tsx";
+import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { textOf } from "./event-data.ts";
@@ -140,7 +140,7 @@ function Actions({ room }: { room: Pick<RoomSummary, "id" | "name" | "predefined
   };
   return (
     <>
-      <Link to={{ page: "room-edit", roomId }} class="button">
+      <Link to={{ page: "roomEdit", roomId }} class="button">
         {text.edit}
       </Link>
       <Menu label={text.moreActions} icon="more">

@@ -10,7 +10,7 @@ import { RoomPage } from "./room-page.tsx";
 export function RoomsPages(): JSX.Element {
   const { value } = route;
   if (identity.value === null) return <Skeleton lines={6} />;
-  if (value.page === "new-room") return <RoomEditorPage roomId={null} />;
+  if (value.page === "newRoom") return <RoomEditorPage roomId={null} />;
   if (value.page === "room") return <RoomPage key={value.roomId} roomId={value.roomId} />;
-  return value.page === "room-edit" ? <RoomEditorPage key={value.roomId} roomId={value.roomId} /> : <RoomListPage />;
+  return value.page === "roomEdit" ? <RoomEditorPage key={value.roomId} roomId={value.roomId} /> : <RoomListPage />;
 }

@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
-import type { JoinedRoom } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { JoinedRoom } from "#sdk";
 import { roomsText as text } from "../texts/rooms.ts";
 import { TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { dataOf } from "./event-data.ts";
 
 /** Sends an event to a room. */

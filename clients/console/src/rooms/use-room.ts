@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { JoinedRoom, type RoomAgentState, type RoomEvent } from "../../../typescript/src/index.ts";
+import { JoinedRoom, type RoomAgentState, type RoomEvent } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { roomsText as text } from "../texts/rooms.ts";

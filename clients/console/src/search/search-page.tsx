@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
-import type { FacetCount, SearchType } from "../../../typescript/src/index.ts";
-import { all, PAGE as PROJECTS } from "../ui/use-lists.ts";
+import type { FacetCount, SearchType } from "#sdk";
 import { agentTitle } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -18,6 +17,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { all, PAGE as PROJECTS } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
 const PAGE = 20;

@@ -4,9 +4,10 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
+import { reasonOf } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { type Rejection, RowProblem, reasonOf } from "./row.tsx";
+import { type Rejection, RowProblem } from "./row.tsx";
 import { readValue, writtenValue } from "./setting-value.ts";
 
 type Settings = Readonly<Record<string, unknown>>;

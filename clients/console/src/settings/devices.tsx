@@ -1,14 +1,15 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Device } from "../../../typescript/src/index.ts";
+import type { Device } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { now } from "../page/clock.ts";
 import { text } from "../texts/en.ts";
 import { ago } from "../texts/format.ts";
 import { Icon } from "../ui/icon.tsx";
+import { reasonOf } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { type Rejection, RowProblem, reasonOf, Section } from "./row.tsx";
+import { type Rejection, RowProblem, Section } from "./row.tsx";
 
 /** Devices on which the person uses the gateway. Programs register them, so that many people have none. */
 export function Devices(): JSX.Element | null {

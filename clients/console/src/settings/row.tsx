@@ -1,5 +1,4 @@
 import type { ComponentChildren, JSX } from "preact";
-import { GatewayError } from "../../../typescript/src/index.ts";
 
 interface SectionProps {
   readonly title: string;
@@ -35,15 +34,6 @@ export function Row({ name, description, children }: { name: string; description
 export interface Rejection {
   readonly row: string;
   readonly reason: string;
-}
-
-/** Returns the reason for which the gateway rejected a change, with the message about the field if there is one. */
-export function reasonOf(error: unknown): string {
-  const [detail] = error instanceof GatewayError ? error.details : [];
-  if (detail === undefined) return (error as Error).message;
-  // Items of lists have no name of their own.
-  const field = detail.path.split("/").findLast((name) => !/^\d*$/.test(name)) ?? "";
-  return `${field} ${detail.message}`;
 }
 
 /** The reason next to the row to which it belongs. */

@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
-import type { SearchHit } from "../../../typescript/src/index.ts";
+import type { SearchHit } from "#sdk";
 import { client } from "../gateway/client.ts";
+import { useMaySee } from "../gateway/use-may-see.ts";
 import { prefer } from "../page/preferences.ts";
-import { open, route } from "../page/router.ts";
+import { type MenuPage, menuPages, open, route } from "../page/router.ts";
 import { queryOf, requestOf } from "../results/filters.ts";
 import { Hit, ICONS, keyOf, routeOf } from "../results/hit.tsx";
 import { useSearch } from "../results/use-search.ts";
@@ -108,7 +109,10 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
   const { found: sessions, ...state } = useFoundSessions(search);
   const others = useSearch(requestOf({ q: search }, 3 * MAX_PER_KIND));
   const isEmpty = search.trim() === "";
-  const matching = commands(onShortcuts).filter(({ name }) => containsWords(name, search));
+  const maySee = useMaySee();
+  // Pages without a link in the sidebar are listed only for a search.
+  const pages = menuPages().filter((page) => maySee(page) && (page.icon !== undefined || !isEmpty));
+  const matching = commands(pages, onShortcuts).filter(({ name }) => containsWords(name, search));
   const opening = sessions.slice(0, MAX_PER_KIND).map(
     ({ session }): Entry => ({
       key: session.id,
@@ -139,13 +143,15 @@ function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
   ];
 }
 
-function commands(onShortcuts: () => void): (Entry & { name: string })[] {
+function commands(pages: readonly MenuPage[], onShortcuts: () => void): (Entry & { name: string })[] {
   return [
     { key: "new", icon: "plus", name: text.newTask, run: () => open({ page: "home" }) },
-    { key: "settings", icon: "settings", name: text.settings, run: () => open({ page: "settings" }) },
-    { key: "rooms", icon: "room", name: text.rooms, run: () => open({ page: "rooms" }) },
-    { key: "automations", icon: "schedule", name: text.automations, run: () => open({ page: "automations" }) },
-    { key: "operations", icon: "gauge", name: text.operations, run: () => open({ page: "operations" }) },
+    ...pages.map(({ to, title, isTab, icon = isTab ? "settings" : "file" }) => ({
+      key: `page ${to.page}`,
+      icon,
+      name: title,
+      run: () => open(to),
+    })),
     { key: "light", icon: "settings", name: text.useTheme(text.themes.light), run: () => prefer({ theme: "light" }) },
     { key: "dark", icon: "settings", name: text.useTheme(text.themes.dark), run: () => prefer({ theme: "dark" }) },
     { key: "keys", icon: "question", name: text.shortcuts, run: onShortcuts },

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { SessionActivity } from "../../../typescript/src/index.ts";
+import type { SessionActivity } from "#sdk";
 import { agentTitle } from "../gateway/agents.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";

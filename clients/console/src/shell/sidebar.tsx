@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { connection, identity } from "../gateway/client.ts";
+import { connection, identity, may } from "../gateway/client.ts";
 import { unread } from "../gateway/inbox.ts";
 import { focusComposer } from "../page/drafts.ts";
-import { open } from "../page/router.ts";
+import { menuPages, open } from "../page/router.ts";
 import { text } from "../texts/en.ts";
 import { Icon, Logo } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -81,18 +81,16 @@ export function ConnectionLine(): JSX.Element {
         <Icon name="inbox" />
         {unread.value > 0 && <span class="count">{unread.value > 99 ? "99+" : unread}</span>}
       </Link>
-      <Link to={{ page: "automations" }} class="icon-button" aria-label={text.automations} title={text.automations}>
-        <Icon name="schedule" />
-      </Link>
-      <Link to={{ page: "rooms" }} class="icon-button" aria-label={text.rooms} title={text.rooms}>
-        <Icon name="room" />
-      </Link>
-      <Link to={{ page: "operations" }} class="icon-button" aria-label={text.operations} title={text.operations}>
-        <Icon name="gauge" />
-      </Link>
-      <Link to={{ page: "settings" }} class="icon-button" aria-label={text.settings} title={text.settings}>
-        <Icon name="settings" />
-      </Link>
+      {menuPages().map(
+        ({ to, title, icon, permission }) =>
+          icon !== undefined &&
+          permission !== "operator" &&
+          (permission === undefined || may(permission)) && (
+            <Link key={to.page} to={to} class="icon-button" aria-label={title} title={title}>
+              <Icon name={icon} />
+            </Link>
+          ),
+      )}
     </footer>
   );
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { SessionActivity } from "../../../typescript/src/index.ts";
+import type { SessionActivity } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { addSessions, groups, PAGE } from "../gateway/sessions.ts";
 import { containsWords } from "../texts/search.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Skill, SkillScope } from "../../../typescript/src/index.ts";
+import type { Skill, SkillScope } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";

@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { Skill, SkillScope } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Skill, SkillScope } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { skillsText as text } from "../texts/skills.ts";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface SkillToggleProps {
   readonly skill: Skill;

@@ -1,6 +1,6 @@
-import type { Skill, SkillScope } from "../../../typescript/src/index.ts";
-import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import type { Skill, SkillScope } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 
 /** Returns the skills of the tenant as a project or session sees them. */
 export function useSkills(scope: SkillScope): Listed<Skill> {

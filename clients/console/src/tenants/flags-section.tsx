@@ -1,16 +1,16 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Flag } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { requested } from "../ui/requested.ts";
-import { useListed } from "../ui/use-lists.ts";
+import type { Flag } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { containsWords } from "../texts/search.ts";
 import { tenantsText as text } from "../texts/tenants.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
+import { requested } from "../ui/requested.ts";
+import { useListed } from "../ui/use-lists.ts";
 
 /** Dialog that is open. Editing without a flag adds one. */
 type Task = { readonly name: "edit"; readonly flag?: Flag } | { readonly name: "delete"; readonly flag: Flag };

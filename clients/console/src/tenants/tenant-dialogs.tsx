@@ -1,8 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { OwnerInvitation, Tenant } from "../../../typescript/src/index.ts";
-import { OneTimeText } from "../ui/one-time-text.tsx";
-import { requested } from "../ui/requested.ts";
+import type { OwnerInvitation, Tenant } from "#sdk";
+import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../texts/format.ts";
@@ -10,6 +9,7 @@ import { tenantsText as text } from "../texts/tenants.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface TenantDialogProps {
   readonly tenant: Tenant;

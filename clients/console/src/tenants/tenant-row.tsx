@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Tenant, TenantState } from "../../../typescript/src/index.ts";
+import type { Tenant, TenantState } from "#sdk";
 import { dateOf } from "../texts/format.ts";
 import { tenantsText as text } from "../texts/tenants.ts";
 import { Menu } from "../ui/menu.tsx";

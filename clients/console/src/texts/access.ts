@@ -1,4 +1,4 @@
-import type { Permission } from "../../../typescript/src/index.ts";
+import type { Permission } from "#sdk";
 import { number } from "./format.ts";
 
 /** Part of a permission before the colon: the kind of thing that it is about. */

@@ -7,7 +7,7 @@ import type {
   RunStatus,
   StepStatus,
   WebhookScheme,
-} from "../../../typescript/src/index.ts";
+} from "#sdk";
 import { number } from "./format.ts";
 import type { SimpleSchedule, Weekday } from "./simple-schedule.ts";
 

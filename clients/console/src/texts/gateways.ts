@@ -1,4 +1,4 @@
-import type { ClaimCount, GatewayState, TakeoverCause } from "../../../typescript/src/index.ts";
+import type { ClaimCount, GatewayState, TakeoverCause } from "#sdk";
 import { duration, number } from "./format.ts";
 
 /** Names of one and of several claims, by their kinds. Other kinds are shown as they are. */

@@ -1,4 +1,4 @@
-import type { JobState } from "../../../typescript/src/index.ts";
+import type { JobState } from "#sdk";
 import { number } from "./format.ts";
 
 /** Texts of the page about jobs, which are loaded when it is opened. */

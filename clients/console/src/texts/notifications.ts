@@ -1,4 +1,4 @@
-import type { NotificationChannel, NotificationChannels } from "../../../typescript/src/index.ts";
+import type { NotificationChannel, NotificationChannels } from "#sdk";
 import { number } from "./format.ts";
 
 /** Texts of the inbox and the notification settings, which are loaded when they are opened. */

@@ -1,4 +1,4 @@
-import type { TenantState, TenantTotals } from "../../../typescript/src/index.ts";
+import type { TenantState, TenantTotals } from "#sdk";
 import { bytes, number } from "./format.ts";
 
 const counted = (count: number, noun: string) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;

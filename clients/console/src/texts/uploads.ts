@@ -1,4 +1,4 @@
-import { sizeText } from "../../../typescript/src/view/size-text.ts";
+import { sizeText } from "#sdk/view/size-text";
 import { dateOf } from "./format.ts";
 
 /** Texts of the page with the uploaded files of the tenant. */

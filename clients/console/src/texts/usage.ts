@@ -1,4 +1,4 @@
-import type { UsageGroup } from "../../../typescript/src/index.ts";
+import type { UsageGroup } from "#sdk";
 import { number } from "./format.ts";
 
 type BudgetScope = "tenant" | "eachMember";

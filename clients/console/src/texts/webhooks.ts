@@ -1,4 +1,4 @@
-import type { WebhookDeliveryState } from "../../../typescript/src/index.ts";
+import type { WebhookDeliveryState } from "#sdk";
 
 /** Texts of the page with webhooks, which are loaded when it is opened. */
 export const webhooksText = {

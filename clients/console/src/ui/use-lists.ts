@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, RoleDefinition } from "../../../typescript/src/index.ts";
+import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, RoleDefinition } from "#sdk";
 import { client, identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { type Loaded, useLoaded } from "../ui/use-loaded.ts";

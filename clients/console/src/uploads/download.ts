@@ -1,4 +1,4 @@
-import type { UploadedFile } from "../../../typescript/src/index.ts";
+import type { UploadedFile } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { ROOT } from "../page/root.ts";
 import { saveFrom } from "../page/save-file.ts";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { FileLink, UploadedFile } from "../../../typescript/src/index.ts";
-import { OneTimeText } from "../ui/one-time-text.tsx";
+import type { FileLink, UploadedFile } from "#sdk";
+import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../texts/format.ts";
 import { uploadsText as text } from "../texts/uploads.ts";

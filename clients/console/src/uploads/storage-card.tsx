@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { requested } from "../ui/requested.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";
@@ -8,6 +7,7 @@ import { uploadsText as text } from "../texts/uploads.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { fileChanges } from "./transfers.ts";

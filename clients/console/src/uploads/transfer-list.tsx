@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
-import type { ResumableUpload } from "../../../typescript/src/index.ts";
-import { all, PAGE } from "../ui/use-lists.ts";
+import type { ResumableUpload } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
 import { uploadsText as text } from "../texts/uploads.ts";
+import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { endTransfer, fileChanges, startTransfers, type Transfer, transfers } from "./transfers.ts";
 

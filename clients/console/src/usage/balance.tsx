@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { CreditBalance } from "../../../typescript/src/index.ts";
+import type { CreditBalance } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { usageText as text } from "../texts/usage.ts";
 import { Dialog } from "../ui/dialog.tsx";

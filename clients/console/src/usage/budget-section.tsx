@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Budget, SpendingLimits } from "../../../typescript/src/index.ts";
+import type { Budget, SpendingLimits } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { usageText as text } from "../texts/usage.ts";

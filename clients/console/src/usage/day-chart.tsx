@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { UsageItem } from "../../../typescript/src/index.ts";
+import type { UsageItem } from "#sdk";
 import { number } from "../texts/format.ts";
 import { usageText as text } from "../texts/usage.ts";
 import { tokensOf } from "./days.ts";

@@ -1,4 +1,4 @@
-import type { UsageItem } from "../../../typescript/src/index.ts";
+import type { UsageItem } from "#sdk";
 
 const DAY_MS = 86_400_000;
 

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { CreditBalance, UsageGroup, UsageItem } from "../../../typescript/src/index.ts";
+import type { CreditBalance, UsageGroup, UsageItem } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { WebhookDelivery } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { WebhookDelivery } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../texts/format.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 

@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
-import type { Webhook, WebhookWithSecret } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Webhook, WebhookWithSecret } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 interface WebhookDialogProps {
   readonly webhook: Webhook;

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Webhook } from "../../../typescript/src/index.ts";
-import { requested } from "../ui/requested.ts";
+import type { Webhook } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { clockTime } from "../texts/format.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";
 import { Menu } from "../ui/menu.tsx";
+import { requested } from "../ui/requested.ts";
 import { Deliveries } from "./deliveries.tsx";
 
 interface WebhookRowProps {

@@ -1,9 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Webhook, WebhookWithSecret } from "../../../typescript/src/index.ts";
-import { ListSection } from "../ui/list-section.tsx";
-import { OneTimeText } from "../ui/one-time-text.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import type { Webhook, WebhookWithSecret } from "#sdk";
+import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
@@ -11,6 +9,8 @@ import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";
 import { Dialog } from "../ui/dialog.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { DeleteWebhookDialog, RotateSecretDialog, WebhookDialog } from "./webhook-dialogs.tsx";
 import { WebhookRow } from "./webhook-row.tsx";
 

@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const agents = page({
+  paths: ["settings/agents"],
+  title: "Agents",
+  permission: "session:read",
+  position: 120,
+  load: async () => (await import("./agents-page.tsx")).AgentsPage,
+});

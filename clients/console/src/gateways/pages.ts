@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const gateways = page({
+  paths: ["settings/gateways"],
+  title: "Gateways",
+  permission: "operator",
+  position: 260,
+  load: async () => (await import("./gateways-page.tsx")).GatewaysPage,
+});

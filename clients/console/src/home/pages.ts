@@ -1,0 +1,3 @@
+import { page } from "../page-declaration.ts";
+
+export const home = page({ paths: [""] });

@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const importExport = page({
+  paths: ["settings/export"],
+  title: "Export and import",
+  permission: "session:read",
+  position: 230,
+  load: async () => (await import("./import-export-page.tsx")).ImportExportPage,
+});

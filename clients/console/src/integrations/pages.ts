@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const integrations = page({
+  paths: ["settings/integrations"],
+  title: "Integrations",
+  permission: "config:read",
+  position: 200,
+  load: async () => (await import("./integrations-page.tsx")).IntegrationsPage,
+});

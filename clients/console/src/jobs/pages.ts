@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const jobs = page({
+  paths: ["settings/jobs"],
+  title: "Jobs",
+  permission: "automation:read",
+  position: 210,
+  load: async () => (await import("./jobs-page.tsx")).JobsPage,
+});

@@ -1,0 +1,15 @@
+import { page } from "../page-declaration.ts";
+
+export const inbox = page({
+  paths: ["inbox"],
+  title: "Inbox",
+  load: async () => (await import("./inbox-page.tsx")).InboxPage,
+});
+
+export const notifications = page({
+  paths: ["settings/notifications"],
+  title: "Notifications",
+  permission: "config:read",
+  position: 100,
+  load: async () => (await import("./notifications-page.tsx")).NotificationsPage,
+});

@@ -1,0 +1,30 @@
+import type { FunctionComponent } from "preact";
+import type { Permission } from "#sdk";
+import type { IconName } from "./ui/icon.tsx";
+
+/** Declaration of a page. Router, menus, the window's title and the command palette follow from it. */
+export interface Page<Path extends string = string> {
+  /**
+   * Addresses relative to the gateway. `:name` stands for a segment, `*name` for all remaining ones. A page below `settings` gets a tab
+   * there.
+   */
+  readonly paths: readonly Path[];
+  /** Name in menus and in the window's title. */
+  readonly title?: string;
+  /** Required to see the page in menus. */
+  readonly permission?: Permission | "operator";
+  /** Icon of its link in the sidebar, which has no pages for operators. Default: no link. */
+  readonly icon?: IconName;
+  /** Position in menus, lowest first. Default: last. */
+  readonly position?: number;
+  /** Loads the page when it is opened. Omitted for the pages that `app.tsx` contains. */
+  readonly load?: () => Promise<FunctionComponent>;
+}
+
+/** Pages by their names. */
+export type Pages = Readonly<Record<string, Page>>;
+
+/** Declares a page, so that routes to it require the parameters of its addresses. */
+export function page<Path extends string>(declaration: Page<Path>): Page<Path> {
+  return declaration;
+}

@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const tenants = page({
+  paths: ["settings/tenants"],
+  title: "Tenants",
+  permission: "operator",
+  position: 250,
+  load: async () => (await import("./tenants-page.tsx")).TenantsPage,
+});

@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const usage = page({
+  paths: ["settings/usage"],
+  title: "Usage",
+  permission: "billing:read",
+  position: 190,
+  load: async () => (await import("./usage-page.tsx")).UsagePage,
+});

@@ -1,0 +1,9 @@
+import { page } from "../page-declaration.ts";
+
+export const webhooks = page({
+  paths: ["settings/webhooks"],
+  title: "Webhooks",
+  permission: "integration:manage",
+  position: 220,
+  load: async () => (await import("./webhooks-page.tsx")).WebhooksPage,
+});
