@@ -77,7 +77,7 @@ test("large files that are asked for all at once come one after the other", asyn
 });
 
 test("a client that asks for much and reads nothing is closed with 4408 when its patience is over, and not before", async () => {
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   try {
     const gateway = await startTestGateway();
     const { client, sessionId } = await withLargeFile(gateway);

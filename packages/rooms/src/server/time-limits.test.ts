@@ -8,7 +8,7 @@ import { Peer } from "../testing/peer.ts";
 import { testDialogue } from "../testing/test-dialogue.ts";
 
 const rooms = { open: { name: "Open", events: [defineEvent("*", { history: { enabled: true, limit: 1 } })] } };
-const stopTime = () => vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+const stopTime = () => vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
 
 afterEach(() => void vi.useRealTimers());
 
