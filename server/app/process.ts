@@ -72,6 +72,8 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
   const mode = config.devMode ? ' (dev mode: everyone is the owner of tenant "dev")' : "";
+  // The gateway keeps running when the reader of its log is gone, as after a crash of journald.
+  process.stdout.on("error", () => undefined);
   process.stdout.write(`Diminuendo listens on http://${host}:${port}${mode}\n`);
   if (app.notice !== null) process.stdout.write(`${app.notice}\n`);
   if (config.ollamaUrl !== null) void addOllama(config.ollamaUrl, catalogue, log);

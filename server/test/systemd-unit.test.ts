@@ -48,9 +48,18 @@ class Service {
   }
 
   async reload(): Promise<string> {
+    await this.execReload();
+    return this.#nextAddress();
+  }
+
+  async execReload(): Promise<void> {
     const [command = "", ...args] = this.#words("ExecReload").map((word) => (word === "$MAINPID" ? String(this.mainPid) : word));
     await run(command, args, this.#options);
-    return this.#nextAddress();
+  }
+
+  /** Closes the gateway's standard output, as a crash of journald does. */
+  closeLog(): void {
+    this.#main?.stdout.destroy();
   }
 
   /** Signals only the main process, as with `KillMode=process`. Returns its exit code. */
@@ -80,6 +89,7 @@ class Service {
 
 test("the unit starts, reloads and stops the gateway, rejects a reload with an invalid file, and a turn survives the reload and a crash", async () => {
   expect(UNIT).toMatch(/^KillMode=process$/m);
+  expect(UNIT).toMatch(/^RestartForceExitStatus=SIGHUP$/m);
   const folder = await temporaryFolder();
   const [dataDir, AGENTS_FILE] = [join(folder, "data"), join(folder, "agents.json")];
   await mkdir(dataDir);
@@ -115,8 +125,10 @@ test("the unit starts, reloads and stops the gateway, rejects a reload with an i
   await third.request({ type: "answer_question", sessionId, requestId, optionId: "yes" }, "ack");
   expect(await third.next("turn_complete")).toMatchObject({ finalText: '{"outcome":"selected","optionId":"yes"}' });
 
-  expect(await service.kill("SIGTERM")).toBe(0);
+  service.closeLog();
+  await service.execReload();
   await third.closed;
+  expect(await service.kill("SIGTERM")).toBe(0);
 });
 
 test.runIf(hasSystemd)("systemd accepts the unit without a warning", async () => {
