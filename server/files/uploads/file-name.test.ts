@@ -9,6 +9,7 @@ test.each([
   ["quotes and line ends of a browser", '"a%22b%0D%0Ac.txt"', 'a"b c.txt'],
   ["a percent sign, which browsers do not escape", '"100%41.txt"', "100%41.txt"],
   ["quotes of curl", '"a\\"b.txt"', 'a"b.txt'],
+  ["quotes that are not escaped", '"a "b" c.txt"', 'a "b" c.txt'],
   ["semicolons", '"a;b=c.txt"', "a;b=c.txt"],
   ["a path", '"/home/ada/a.txt"', "a.txt"],
   ["a path of Windows", '"C:\\Users\\ada\\a.txt"', "a.txt"],

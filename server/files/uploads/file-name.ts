@@ -1,8 +1,8 @@
 /** Maximum length of a file name, in code points. */
 const NAME_LENGTH = 255;
 const NO_NAME = "file";
-/** A parameter of `Content-Disposition`. */
-const PARAMETER = /;\s*([\w-]+\*?)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^;]*))/gs;
+/** A parameter of `Content-Disposition`. Some clients do not escape quotes, so only one before a semicolon or the end closes a value. */
+const PARAMETER = /;\s*([\w-]+\*?)\s*=\s*(?:"((?:[^"\\]|\\.|"(?!\s*(?:;|$)))*)|([^;]*))/gs;
 /** Characters that browsers escape in the names of a form. They do not escape the percent sign itself. */
 const ESCAPED = /%(22|0d|0a)/gi;
 

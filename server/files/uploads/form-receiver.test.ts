@@ -36,6 +36,13 @@ test("a field in which no file was chosen has none, but an empty file and one wi
   await expect(names(part(""))).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
+test("a part without Content-Disposition is rejected, and is not skipped", async () => {
+  const incoming = join(await temporaryFolder(), "incoming");
+  const form = `${part("a", "x")}\r\n--b\r\nContent-Type: text/plain\r\n\r\ny\r\n--b--`;
+  await expect(receiveForm({ incoming }, sending(form), TYPE)).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
+  expect(await readdir(incoming)).toEqual([]);
+});
+
 test("a file and a form may have their maximum sizes; one byte more is rejected and leaves nothing", async () => {
   const incoming = join(await temporaryFolder(), "incoming");
   const receive = (...contents: string[]) => {

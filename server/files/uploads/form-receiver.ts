@@ -59,13 +59,15 @@ export async function receiveForm(
   try {
     await mkdir(folder, { recursive: true });
     for await (const part of parts) {
-      const givenName = fileNameOf(part.headers.get("content-disposition") ?? "");
+      const disposition = part.headers.get("content-disposition");
+      if (disposition === undefined) throw invalidForm("must have Content-Disposition in each part");
+      const givenName = fileNameOf(disposition);
       if (givenName === null) continue;
       if (files.length >= limits.files) throw invalidForm(`must have at most ${limits.files} files`);
       const name = cleanFileName(givenName);
       const file = await receiveFile(part, join(folder, randomUUID()), name, { ...limits, totalBytes: room });
       room -= file.size;
-      if (file.size === 0 && isWithoutFile(part.headers.get("content-disposition") ?? "")) continue;
+      if (file.size === 0 && isWithoutFile(disposition)) continue;
       files.push({ name, ...(givenName === name ? {} : { givenName }), ...file });
     }
     if (files.length === 0) throw invalidForm("must have a file");
