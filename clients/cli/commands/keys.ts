@@ -1,4 +1,5 @@
 import type { ApiKey, Permission } from "#sdk";
+import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing, type Result } from "../output.ts";
@@ -36,6 +37,7 @@ export const COMMANDS = [
       ...COMMON,
     },
     async run({ args: [name], options, rest }) {
+      if (options.permission.length === 0) throw new UsageError("--permission is required, for example --permission session:read.");
       const { days } = options;
       const allowedAddresses = options.address;
       const { body } = await rest.apiKeys.create({

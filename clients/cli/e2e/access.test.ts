@@ -10,6 +10,7 @@ async function run(args: readonly string[], token = "ada"): Promise<CommandResul
 }
 
 test("a key is printed alone, works for commands, and no longer once deleted", async () => {
+  expect(await run(["keys", "create", "Nightly build"])).toMatchObject({ code: 2, errors: expect.stringContaining("--permission") });
   const created = await run(["keys", "create", "Nightly build", "--permission", "config:read", "--days", "90"]);
   expect(created).toMatchObject({ code: 0, output: expect.stringMatching(/^dim_\w+\n$/) });
   const key = created.output.trim();
