@@ -1,9 +1,8 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { OPCODE, RawClient } from "../../test/fixtures/raw-socket.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { Heartbeat } from "./heartbeat.ts";
 
 /** The longest time between two looks at who is silent, in ms. */
@@ -17,8 +16,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Time in which what was written arrives. */
-const arrived = () => delay(30);
+/** Resolves when both sides have read what was written before, because a later request has made a round trip. */
+const arrived = async (gateway: TestGateway) => (await gateway.request("GET", "/health")).text();
 
 const heartbeats = (client: RawClient) => client.heard().events.filter(({ type }) => type === "heartbeat").length;
 
@@ -29,7 +28,7 @@ test("a connection that is silent is closed when the limit is reached, and not b
     const client = await RawClient.connect(gateway.url);
     await client.hear("connected");
     vi.advanceTimersByTime(LIMITS.silenceTimeout - 1);
-    await arrived();
+    await arrived(gateway);
     expect(client.heard().closeCode).toBeNull();
     vi.advanceTimersByTime(TICK + 1);
     await expect.poll(() => client.heard().closeCode, { interval: 5 }).toBe(CLOSE_CODES.SLOW_CONSUMER);
@@ -47,9 +46,9 @@ test.each([
   await client.hear("connected");
   vi.advanceTimersByTime(LIMITS.silenceTimeout - 1);
   client.send(frame);
-  await arrived();
+  await arrived(gateway);
   vi.advanceTimersByTime(LIMITS.silenceTimeout - 1);
-  await arrived();
+  await arrived(gateway);
   expect(client.heard().closeCode).toBeNull();
   vi.advanceTimersByTime(TICK + 1);
   await expect.poll(() => client.heard().closeCode, { interval: 5 }).toBe(CLOSE_CODES.SLOW_CONSUMER);
@@ -62,7 +61,7 @@ test("a heartbeat comes once in every interval, however often the silence is loo
   for (let count = 1; count <= 5; count++) {
     vi.advanceTimersByTime(LIMITS.heartbeatInterval);
     client.send({ opcode: OPCODE.pong });
-    await arrived();
+    await arrived(gateway);
     await expect.poll(() => heartbeats(client), { interval: 5 }).toBe(count);
   }
 });
@@ -98,22 +97,22 @@ test("a standstill of the gateway is no silence of its clients", async () => {
   const { connection, tick } = watched();
   tick(TICK);
   tick(80_000);
-  await arrived();
+  await arrived(gateway);
   expect(connection.closed).toBe(0);
   for (let silent = 2 * TICK; silent < LIMITS.silenceTimeout - TICK; silent += TICK) tick(TICK);
-  await arrived();
+  await arrived(gateway);
   expect(connection.closed).toBe(0);
   tick(TICK);
-  await arrived();
+  await arrived(gateway);
   expect(connection.closed).toBeGreaterThan(0);
 });
 
 test("what has arrived is read before anyone is closed for silence", async () => {
   const { clock, connection, tick } = watched();
   for (let silent = 0; silent < LIMITS.silenceTimeout - TICK; silent += TICK) tick(TICK);
-  await arrived();
+  await arrived(gateway);
   tick(TICK);
   connection.lastHeard = clock.now;
-  await arrived();
+  await arrived(gateway);
   expect(connection.closed).toBe(0);
 });
