@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -97,22 +98,22 @@ test("a standstill of the gateway is no silence of its clients", async () => {
   const { connection, tick } = watched();
   tick(TICK);
   tick(80_000);
-  await arrived(gateway);
+  await setImmediate();
   expect(connection.closed).toBe(0);
   for (let silent = 2 * TICK; silent < LIMITS.silenceTimeout - TICK; silent += TICK) tick(TICK);
-  await arrived(gateway);
+  await setImmediate();
   expect(connection.closed).toBe(0);
   tick(TICK);
-  await arrived(gateway);
+  await setImmediate();
   expect(connection.closed).toBeGreaterThan(0);
 });
 
 test("what has arrived is read before anyone is closed for silence", async () => {
   const { clock, connection, tick } = watched();
   for (let silent = 0; silent < LIMITS.silenceTimeout - TICK; silent += TICK) tick(TICK);
-  await arrived(gateway);
+  await setImmediate();
   tick(TICK);
   connection.lastHeard = clock.now;
-  await arrived(gateway);
+  await setImmediate();
   expect(connection.closed).toBe(0);
 });
