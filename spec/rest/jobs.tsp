@@ -164,6 +164,6 @@ interface Jobs {
   @post
   @route("/retry")
   @permission(Permission.automationWrite)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFLICT)
   retryAll(...IdempotentRequest, @body body: JobRetry): RetriedJobs | Problem;
 }

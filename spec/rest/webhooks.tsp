@@ -234,7 +234,7 @@ interface Webhooks {
   @post
   @route("/{webhookId}/test")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   test(@path webhookId: WebhookId, ...IdempotentRequest): {
     @body body: WebhookDelivery;
   } | Problem;
@@ -271,7 +271,7 @@ interface Webhooks {
   @post
   @route("/{webhookId}/deliveries/{deliveryId}/redeliver")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   redeliver(@path webhookId: WebhookId, @path deliveryId: WebhookDeliveryId, ...IdempotentRequest): {
     @body body: WebhookDelivery;
   } | Problem;
