@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { etagOf, includesEtag, type Version, withoutStates } from "./etag.ts";
 import { GatewayError } from "./gateway-error.ts";
@@ -9,9 +9,9 @@ export interface Preconditions {
   readonly ifNoneMatch?: string | undefined;
 }
 
-/** Maximum number of attempts of a change, and maximum delay between two of them in ms. */
+/** Maximum number of attempts of a change, and the delays between them. */
 const MAX_ATTEMPTS = 50;
-const MAX_DELAY_MS = 200;
+const DELAYS = { firstMs: 2, maxMs: 200 };
 
 /** A precondition of the request is false. In contrast to a conflict in a store, another attempt cannot succeed. */
 class PreconditionError extends GatewayError {}
@@ -67,15 +67,16 @@ export function checkPreconditions({ ifMatch, ifNoneMatch }: Preconditions, vers
  * @throws GatewayError RATE_LIMITED if other writers always come first
  */
 export async function retryOnConflict<Result>(change: () => Promise<Result>): Promise<Result> {
+  const backoff = new Backoff(DELAYS);
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     try {
       return await change();
     } catch (error) {
       if (!isWriteConflict(error)) throw error;
     }
-    await sleep(Math.random() * Math.min(2 ** attempt, MAX_DELAY_MS));
+    await backoff.wait();
   }
-  throw new GatewayError("RATE_LIMITED", "Too many requests change this resource at once. Retry later.", { retryAfterMs: MAX_DELAY_MS });
+  throw new GatewayError("RATE_LIMITED", "Too many requests change this resource at once. Retry later.", { retryAfterMs: DELAYS.maxMs });
 }
 
 /** Whether a database or the configuration store has rejected a write because its condition was not met. */

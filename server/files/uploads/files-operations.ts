@@ -46,7 +46,8 @@ export class FilesOperations implements rest.FilesOperations<Call> {
     const { membership, origin } = call;
     const row = await this.#findOwn(fileId, call, permanent);
     checkPreconditions(preconditions, versionOf(row), "file");
-    await (permanent ? this.#uploads.purge(membership.tenantId, origin, row) : this.#uploads.delete(membership.tenantId, origin, row));
+    const isDeleted = await this.#uploads[permanent ? "purge" : "delete"](membership.tenantId, origin, row);
+    if (!isDeleted) throw fileNotFound();
     return { status: 204 } as const;
   }
 

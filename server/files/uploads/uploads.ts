@@ -162,15 +162,17 @@ export class Uploads {
     return this.quota.usage(tenantId);
   }
 
-  /** Deletes a file. It can be restored for some days. */
-  async delete(tenantId: string, origin: Origin, row: rows.FileRow): Promise<void> {
-    await this.transact(tenantId, rows.deletion(origin, row, this.#now()));
+  /** Deletes a file. It can be restored for some days. Returns false if it was deleted in the meantime. */
+  async delete(tenantId: string, origin: Origin, row: rows.FileRow): Promise<boolean> {
+    const [changes] = await this.#storage.transact({ kind: "registry", tenantId }, rows.deletion(origin, row, this.#now()));
+    return changes === 1;
   }
 
-  /** Removes a file permanently, and its content unless another file has it. */
-  async purge(tenantId: string, origin: Origin, row: rows.FileRow): Promise<void> {
-    await this.transact(tenantId, rows.purge(origin, row, this.#now()));
+  /** Removes a file permanently, and its content unless another file has it. Returns false if it was removed in the meantime. */
+  async purge(tenantId: string, origin: Origin, row: rows.FileRow): Promise<boolean> {
+    const changes = await this.#storage.transact({ kind: "registry", tenantId }, rows.purge(origin, row, this.#now()));
     await this.objects.release(tenantId, row.hash);
+    return changes.includes(1);
   }
 
   /**

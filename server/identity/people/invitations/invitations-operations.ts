@@ -68,11 +68,11 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     return { status: 204 } as const;
   }
 
-  async accept({ invitationId, body }: rest.InvitationsAcceptInput, { membership }: Call) {
+  async accept({ invitationId, body }: rest.InvitationsAcceptInput, { membership, origin }: Call) {
     const { tenantId, userId, email, key } = membership;
     if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
     const expected = { tenantId, id: invitationId };
-    return { status: 200, body: await this.#invitations.accept({ token: body.token, userId, email }, expected) } as const;
+    return { status: 200, body: await this.#invitations.accept({ token: body.token, userId, email }, expected, origin) } as const;
   }
 }
 

@@ -141,19 +141,21 @@ export class Invitations {
   async accept(
     { token, userId, email }: InvitedPerson,
     expected?: { readonly tenantId: string; readonly id: string },
+    origin = byUser(userId),
   ): Promise<{ tenantId: string; role: string }> {
     const found = await this.#find(token, userId);
     if (found === null) throw notValid();
     const { tenantId, row } = found;
     if (expected !== undefined && expected.tenantId !== tenantId) throw otherTenant(tenantId, expected.tenantId);
     if (expected !== undefined && expected.id !== row.id) throw notValid();
-    return this.#options.changes.run(tenantId, () => this.#join(found, userId, email));
+    return this.#options.changes.run(tenantId, () => this.#join(found, userId, email, origin));
   }
 
   async #join(
     { tenantId, row }: { tenantId: string; row: InvitationRow },
     userId: string,
     email: string,
+    origin: Origin,
   ): Promise<{ tenantId: string; role: string }> {
     const { storage, index, now, onJoined } = this.#options;
     const current = await this.#roleOf(tenantId, userId);
@@ -168,7 +170,7 @@ export class Invitations {
       expectChanges: 1,
     };
     const join = replaceMember({ userId, email, role: row.role }, time);
-    const entry = journalEntry(byUser(userId), {
+    const entry = journalEntry(origin, {
       type: "invitation.accepted",
       subject: subjectOf(row.id),
       data: { userId, role: row.role },
