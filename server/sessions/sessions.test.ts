@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
+import { changeRows, registryPath } from "../test/fixtures/disk-state.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../test/fixtures/test-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
@@ -92,6 +93,15 @@ test("lists can be filtered by project", async () => {
   await client.createSession();
   expect((await list(client, { projectId })).map(({ id }) => id)).toEqual([inside]);
   expect(await list(client, { projectId: randomUUID() })).toEqual([]);
+});
+
+test("the filter by project finds a session whose row has the ID in upper case", async () => {
+  const gateway = await startTestGateway({ withTokens: true });
+  const client = await gateway.connect("acme~ada");
+  const projectId = randomUUID();
+  const ids = [await client.createSession("echo", { projectId }), await client.createSession("echo", { projectId })];
+  changeRows(registryPath(gateway.dataDir, "acme"), `UPDATE sessions SET project_id = upper(project_id) WHERE id = '${ids[0]}'`);
+  expect((await list(client, { projectId })).map(({ id }) => id).sort()).toEqual(ids.sort());
 });
 
 test("paging returns every session once, most recently updated first", async () => {

@@ -69,6 +69,11 @@ async function restorable(tenant: TestTenant) {
 
 export default {
   requests: {
+    "Sessions.unarchive": async (tenant) => {
+      const path = { sessionId: (await tenant.call("Sessions.create")).id };
+      await tenant.call("Sessions.archive", { path });
+      return { path };
+    },
     "Sessions.create": () => ({ body: { agentType: "echo" } }),
     "Sessions.messages": ended,
     "Sessions.events": ended,

@@ -10,18 +10,23 @@ import { uniqueName } from "./fixture.ts";
 import { TestTenant } from "./test-tenant.ts";
 
 /** Owner of every tenant, and operator of the gateway. */
-const OWNER = "ada";
+export const OWNER = "ada";
+
+/** Returns the options of a gateway on which the fixtures work, and its agents. */
+export function sharedOptions() {
+  const agents = new ScriptedAgents();
+  // Budgets need an agent with a price.
+  agents.catalogue.prices = () => [{ reserve: "1" }];
+  const config: Partial<Config> = Object.assign({ operators: [OWNER] }, ...FIXTURES.map((fixture) => fixture.config));
+  return { agents, options: { withTokens: true, catalogue: agents.catalogue, config } };
+}
 
 /**
  * Returns a function that provides tenants on the one gateway of a test file, which starts on the first call. The endpoints of a resource
  * share a tenant, unless their fixture asks for a private gateway. Without an endpoint, the tenant is new.
  */
 export function shareTenants(): (endpoint?: Endpoint) => Promise<TestTenant> {
-  const agents = new ScriptedAgents();
-  // Budgets need an agent with a price.
-  agents.catalogue.prices = () => [{ reserve: "1" }];
-  const config: Partial<Config> = Object.assign({ operators: [OWNER] }, ...FIXTURES.map((fixture) => fixture.config));
-  const options = { withTokens: true, catalogue: agents.catalogue, config };
+  const { agents, options } = sharedOptions();
   let shared: Promise<TestGateway> | undefined;
   const tenants = new Map<string, TestTenant>();
   afterAll(async () => {
@@ -42,7 +47,7 @@ export function shareTenants(): (endpoint?: Endpoint) => Promise<TestTenant> {
     const before = new TestTenant(await startTestGateway(options), agents, OWNER);
     for (const tenant of [before, before.neighbor()]) await tenant.call("Me.read");
     await before.gateway.close();
-    const gateway = await startTestGateway({ ...options, dataDir: before.gateway.dataDir, config: { ...config, ...settings } });
+    const gateway = await startTestGateway({ ...options, dataDir: before.gateway.dataDir, config: { ...options.config, ...settings } });
     return new TestTenant(gateway, agents, OWNER, before.id);
   };
 }

@@ -23,21 +23,3 @@ test("a read is answered by its conditions", async () => {
   expect((await ask({ "if-match": '"0"', "if-none-match": etag })).status).toBe(409);
   expect((await ask({ "if-match": etag, "if-none-match": etag })).status).toBe(304);
 });
-
-test("a change is made only as its conditions say", async () => {
-  const gateway = await useGateway();
-  const path = `/api/v1/sessions/${await (await gateway.connect()).createSession()}`;
-  const rename = (name: string, headers: Record<string, string>) => gateway.request("PATCH", path, { headers, body: { name } });
-  const nameNow = async () => ((await (await gateway.request("GET", path)).json()) as { name: string }).name;
-  const first = await rename("one", { "if-match": "*" });
-  const etag = first.headers.get("etag") ?? "";
-  expect((await rename("two", { "if-match": `"0", W/${etag}` })).status).toBe(200);
-  for (const headers of [{ "if-match": etag }, { "if-match": etag, "if-none-match": "*" }]) {
-    expect(await (await rename("late", headers)).json()).toMatchObject({ status: 409, code: "VERSION_CONFLICT" });
-  }
-  expect(await (await rename("new", { "if-none-match": "*" })).json()).toMatchObject({ status: 412, code: "PRECONDITION_FAILED" });
-  expect(await nameNow()).toBe("two");
-  expect((await rename("three", { "if-none-match": etag })).status).toBe(200);
-  expect((await gateway.request("DELETE", path, { headers: { "if-none-match": "*" } })).status).toBe(412);
-  expect(await nameNow()).toBe("three");
-});

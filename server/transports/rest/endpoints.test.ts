@@ -30,17 +30,6 @@ test("every key of a fixture names an endpoint, a resource or a message, and is 
   expect(keys.filter((key, index) => !known.includes(key) || keys.indexOf(key) !== index)).toEqual([]);
 });
 
-test("what was created says where it is and which version, and can be read there", async () => {
-  const { gateway, token } = await tenantFor();
-  const created = await gateway.request("POST", "/api/v1/sessions", { token, body: { agentType: "echo" } });
-  const session = (await created.json()) as { id: string };
-  expect(created.headers.get("location")).toBe(`/api/v1/sessions/${session.id}`);
-  expect(created.headers.get("etag")).toBe('"1"');
-  const read = await gateway.request("GET", created.headers.get("location") ?? "", { token });
-  expect(await read.json()).toEqual(session);
-  expect(read.headers.get("etag")).toBe('"1"');
-});
-
 test("the id of a request is repeated if it is a proper one, and replaced if it is not", async () => {
   const { gateway, token } = await tenantFor();
   const given = ["Abc_1.2:3-4", "a".repeat(128), "a".repeat(129), "a b", "<script>"];

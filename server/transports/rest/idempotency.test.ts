@@ -77,19 +77,6 @@ test("a body that says the same in another way is the same body, defaults includ
   expect(await post(gateway, "/sessions", "key", '{"agentType":"ech\\u006f"}')).toEqual({ ...first, replayed: true });
 });
 
-test("of many requests at once with one key one is done, and the others are replayed or told to wait", async () => {
-  const gateway = await useGateway({ withTokens: true });
-  const answers = await Promise.all(Array.from({ length: 20 }, () => create(gateway, "key")));
-  const done = answers.filter(({ status, replayed }) => status === 201 && !replayed);
-  expect(done).toHaveLength(1);
-  for (const { status, replayed, body } of answers) {
-    if (status === 201) expect(body["id"]).toBe(done[0]?.body["id"]);
-    else expect({ status, replayed, code: body["code"] }).toEqual({ status: 409, replayed: false, code: "CONFLICT" });
-  }
-  expect(await count(gateway)).toBe(1);
-  expect(await create(gateway, "key")).toMatchObject({ status: 201, replayed: true });
-});
-
 test("a key whose request was rejected may be used again, for whatever", async () => {
   const gateway = await useGateway({ withTokens: true });
   expect(await post(gateway, "/sessions", "key", { agentType: "nobody" })).toMatchObject({ status: 404 });

@@ -16,6 +16,11 @@ async function waiting(tenant: TestTenant) {
 
 export default {
   requests: {
+    "Automations.resume": async (tenant) => {
+      const path = { automationId: (await tenant.call("Automations.create")).id };
+      await tenant.call("Automations.pause", { path });
+      return { path };
+    },
     "Automations.create": () => ({ body: { agentType: "echo", prompt: "Review", triggers: [{ type: "webhook", scheme: "none" }] } }),
     // A webhook has no planned times, so its fields have no effect on a preview.
     "Automations.preview": () => ({ body: { triggers: EXAMPLE_TRIGGERS.filter(({ type }) => type !== "webhook") } }),

@@ -8,6 +8,11 @@ function form(name: string): FormData {
 
 export default {
   requests: {
+    "Skills.reset": async (tenant) => {
+      const path = { skillId: (await tenant.call("Skills.create")).id };
+      await tenant.call("Skills.enable", { path, body: { projectId: undefined } });
+      return { path, body: { projectId: undefined } };
+    },
     "Skills.create": () => ({ body: form(uniqueName()) }),
     "Skills.replace": async (tenant) => {
       const { id, name } = await tenant.call("Skills.create");

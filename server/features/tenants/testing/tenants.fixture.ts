@@ -1,7 +1,13 @@
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
+import { type Fixture, uniqueName } from "../../../test/endpoints/fixture.ts";
 
 export default {
   requests: {
+    "Flags.write": () => ({ body: { flags: [{ name: uniqueName(), percentage: 1 }] } }),
+    "Tenants.resume": async (tenant) => {
+      const path = { tenantId: (await tenant.call("Tenants.create")).id };
+      await tenant.call("Tenants.suspend", { path });
+      return { path };
+    },
     "Tenants.purge": async (tenant) => {
       const { id: tenantId, name } = await tenant.call("Tenants.create");
       return { path: { tenantId }, body: { name } };

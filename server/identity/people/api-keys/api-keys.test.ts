@@ -164,8 +164,6 @@ test("a changed key has its new rules at once, also on open connections", async 
   expect((await client.closed).code).toBe(CLOSE_CODES.PERMISSIONS_CHANGED);
   const again = await gateway.connect(key);
   expect(await again.refusal({ type: "create_session", agentType: "echo" })).toBe("FORBIDDEN");
-  const stale = await gateway.request("PATCH", `${KEYS}/${id}`, { token: "acme~ada", body: { name: "x" }, headers: { "if-match": '"1"' } });
-  expect(stale.status).toBe(409);
   expect(await call(gateway, "acme~ada", "PATCH", `${KEYS}/${id}`, { allowedAddresses: ["1.2.3.4/33"] })).toMatchObject({
     body: { details: [{ path: "/body/allowedAddresses/0" }] },
   });

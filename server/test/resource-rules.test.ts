@@ -1,0 +1,254 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { MESSAGES, type MessageType } from "../../generated/gateway/messages.ts";
+import type { JournalEntry } from "../../generated/gateway/types.ts";
+import { definition, GATEWAY, resolved } from "../../spec/test/gateway-model.ts";
+import { encodeCursor } from "../core/request/cursor.ts";
+import {
+  CONCURRENT,
+  endpointsWith,
+  expectNoLostUpdate,
+  expectOneWinner,
+  outcomeOf,
+  readResource,
+  withHeaders,
+} from "./endpoints/concurrent-writes.ts";
+import { ENDPOINTS, type Endpoint, endpointAt, exampleRequest, FULL_EXAMPLES } from "./endpoints/endpoints.ts";
+import { uniqueName } from "./endpoints/fixture.ts";
+import { shareTenants } from "./endpoints/share-tenants.ts";
+import type { TestTenant } from "./endpoints/test-tenant.ts";
+import { readRows } from "./fixtures/disk-state.ts";
+
+/*
+ * The rules that all resources share, checked on each endpoint of the spec that they apply to. `isolation-resources.test.ts` checks in the
+ * same way that the ID of another tenant's resource is treated as an unknown one.
+ */
+
+/** Writes that add no entry with the ID of their request to the journal, by the reason. */
+const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
+  "Changes nothing.": ["Agents.check", "Automations.preview"],
+  "Is an event in the log of a session, from which the journal gets its entries later.": [
+    ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),
+    ...["SessionQueue.update", "SessionQueue.withdraw", "SessionSettings.update"],
+  ],
+  "Sends a message, and changes no resource.": ["Notifications.test", "Webhooks.redeliver"],
+  "Has nothing to do in the fixture: no dead job, no old key, no new member.": [
+    "Jobs.retryAll",
+    "Credentials.rotate",
+    "Invitations.accept",
+  ],
+  "Is an event in the log of a room.": ["Rooms.trigger"],
+  "An upload is recorded as a file when it is complete.": ["Uploads.create", "Uploads.append", "Uploads.delete"],
+};
+
+/** Writes that add an entry for each key of their example. */
+const RECORDED_BY_KEY = ["Me.updatePreferences", "TenantSettings.update"];
+
+const UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
+
+const tenantFor = shareTenants();
+
+const has = ({ parameters }: Endpoint, parameter: string) => parameters.some(({ name }) => name === parameter);
+const isCreating = ({ responses }: Endpoint) => responses.some(({ status }) => status === 201);
+const hasEtag = ({ responses }: Endpoint) => responses.some(({ status, headers }) => status < 300 && headers.includes("etag"));
+/** GitHub holds these resources. */
+const isOfGithub = ({ resource }: Endpoint) => resource === "Github" || resource === "Checkouts";
+const upper = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value).replace(UUID, (id) => id.toUpperCase()));
+
+const CONDITIONAL = endpointsWith("ifMatch");
+/** A drained gateway exits, so it answers no second request. */
+const WRITES = ENDPOINTS.filter(({ method, key }) => method !== "GET" && key !== "Gateways.drain");
+
+test.each(ENDPOINTS.filter((endpoint) => endpoint.path.includes("{") && endpoint.authenticated && !endpoint.fixture.hasGlobalIds))(
+  "$key answers 404 for an unknown ID, unless it creates the resource",
+  async (endpoint) => {
+    const tenant = await tenantFor(endpoint);
+    const { path } = exampleRequest(endpoint);
+    const isPut = endpoint.method === "PUT" && isCreating(endpoint);
+    const request = isPut || endpoint.takesFiles ? await tenant.prepare(endpoint) : exampleRequest(endpoint);
+    if (isPut) expect(outcomeOf(await tenant.send(withHeaders({ ...request, path }, { "if-match": "*" })))).toBe("VERSION_CONFLICT");
+    expect((await tenant.send({ ...request, path })).status).toBe(isPut ? 201 : 404);
+  },
+);
+
+test.each(ENDPOINTS.filter(({ parameters }) => parameters.some((one) => one.in === "path" && resolved(one.schema).format === "uuid")))(
+  "$key accepts IDs in upper case, and answers with them in lower case",
+  async (endpoint) => {
+    const tenant = await tenantFor(endpoint);
+    const request = await tenant.prepare(endpoint);
+    const path = upper(request.path);
+    const answer = await tenant.send({ ...request, path });
+    expect(outcomeOf(answer)).toBe(endpoint.key === "Gateways.listMoves" ? outcomeOf(await tenant.send(request)) : "ok");
+    for (const id of Object.values(request.path).join().match(UUID) ?? []) expect(answer.text).not.toContain(id.toUpperCase());
+  },
+);
+
+test("IDs in messages reach their handlers in lower case", () => {
+  const checked = GATEWAY.messages.flatMap(({ type, model }) => {
+    const example = FULL_EXAMPLES.get(model) ?? {};
+    const message = upper(example);
+    expect(MESSAGES[type as MessageType].validate(message), type).toBe(true);
+    const ids = Object.entries(definition(model).properties ?? {}).filter(([, schema]) => resolved(schema).format === "uuid");
+    for (const [name] of ids) expect(message[name], `${type} ${name}`).toBe(example[name]);
+    return ids;
+  });
+  expect(checked).not.toEqual([]);
+});
+
+test("IDs in bodies and filters may be in upper case", async () => {
+  const tenant = await tenantFor();
+  const { id } = await tenant.call("Projects.create");
+  const projectId = id.toUpperCase();
+  expect(await tenant.call("Sessions.create", { body: { agentType: "echo", projectId } })).toMatchObject({ projectId: id });
+  expect(await tenant.call("Sessions.list", { query: { projectId } })).toMatchObject({ items: [{ projectId: id }] });
+});
+
+test.each(ENDPOINTS.filter((endpoint) => endpoint.method === "GET" && hasEtag(endpoint)))(
+  "$key answers 304 if If-None-Match has its ETag",
+  async (endpoint) => {
+    const tenant = await tenantFor(endpoint);
+    const request = await tenant.prepare(endpoint);
+    const etag = (await tenant.send(request)).headers.get("etag");
+    const statusFor = async (listed: string) => (await tenant.send(withHeaders(request, { "if-none-match": listed }))).status;
+    expect(await Promise.all([`${etag}`, `"other", W/${etag}`, "*", '"other"'].map(statusFor))).toEqual([304, 304, 304, 200]);
+  },
+);
+
+test.each(ENDPOINTS.filter((endpoint) => endpoint.method === "POST" && isCreating(endpoint) && hasEtag(endpoint) && !isOfGithub(endpoint)))(
+  "$key answers with the location and the ETag of the new resource",
+  async (endpoint) => {
+    const tenant = await tenantFor(endpoint);
+    const { headers, body } = await tenant.send(await tenant.prepare(endpoint));
+    const read = await tenant.gateway.request("GET", headers.get("location") ?? "", { token: tenant.token });
+    expect(await read.json()).toMatchObject({ id: body.id });
+    // The ETags of exports and imports follow their progress, and no write takes them.
+    if (!CONDITIONAL.some(({ resource }) => resource === endpoint.resource)) return;
+    expect(read.headers.get("etag")?.split(".")[0]).toBe(headers.get("etag")?.split(".")[0]);
+  },
+);
+
+test.each(CONDITIONAL)("$key changes nothing if a precondition is false", async (endpoint) => {
+  const tenant = await tenantFor(endpoint);
+  const request = await tenant.prepare(endpoint);
+  const { etag, text } = await readResource(tenant, request);
+  const rejected = [
+    [{ "if-match": '"999999"' }, "VERSION_CONFLICT"],
+    [{ "if-match": etag.slice(1, -1) }, "VERSION_CONFLICT"],
+    [{ "if-match": "" }, "VERSION_CONFLICT"],
+    [{ "if-match": '"999999"', "if-none-match": "*" }, "VERSION_CONFLICT"],
+    [{ "if-none-match": "*" }, "PRECONDITION_FAILED"],
+    [{ "if-match": etag, "if-none-match": `"999999", W/${etag}` }, "PRECONDITION_FAILED"],
+  ] as const;
+  for (const [headers, code] of rejected)
+    expect(outcomeOf(await tenant.send(withHeaders(request, headers))), JSON.stringify(headers)).toBe(code);
+  expect(await readResource(tenant, request)).toMatchObject({ etag, text });
+});
+
+test.each(CONDITIONAL)("$key accepts the current version in every form, and answers with the next", async (endpoint) => {
+  const tenant = await tenantFor(endpoint);
+  for (const form of ["TAG", "*", '"999999", W/TAG']) {
+    const request = await tenant.prepare(endpoint);
+    const { etag } = await readResource(tenant, request);
+    const answer = await tenant.send(withHeaders(request, { "if-match": form.replace("TAG", etag), "if-none-match": '"999999"' }));
+    expect(outcomeOf(answer), form).toBe("ok");
+    if (endpoint.method === "DELETE") continue;
+    expect(answer.headers.get("etag")).not.toBe(etag);
+    expect(answer.headers.get("etag")).toBe((await readResource(tenant, request)).etag);
+  }
+});
+
+test.each(CONDITIONAL.filter(({ method }) => method !== "DELETE"))("$key applies all concurrent updates", async (endpoint) =>
+  expectNoLostUpdate(await tenantFor(endpoint), endpoint),
+);
+
+test.each(CONDITIONAL)("$key applies one of concurrent writes with the same If-Match", async (endpoint) =>
+  expectOneWinner(await tenantFor(endpoint), endpoint),
+);
+
+test.each(CONDITIONAL.filter(isCreating))("$key creates a resource once for concurrent writes with If-None-Match: *", async (endpoint) => {
+  const tenant = await tenantFor(endpoint);
+  const request = withHeaders({ ...(await tenant.prepare(endpoint)), path: exampleRequest(endpoint).path }, { "if-none-match": "*" });
+  const answers = await Promise.all(Array.from({ length: CONCURRENT }, () => tenant.send(request)));
+  expect(answers.map(({ status }) => status).filter((status) => status !== 412)).toEqual([201]);
+});
+
+test.each(endpointsWith("cursor"))("$key returns each item on exactly one page, and rejects bad paging", async (endpoint) => {
+  const tenant = await tenantFor(endpoint);
+  const request = await tenant.prepare(endpoint);
+  // Each preparation adds an item to a list that endpoints can add to.
+  const grows = !endpoint.path.includes("{") && endpointAt("POST", endpoint.path) !== undefined;
+  if (grows) for (let count = 1; count < 3; count++) await tenant.prepare(endpoint);
+  const list = (query: Record<string, string>) => tenant.send({ ...request, query: { ...request.query, ...query } });
+  const readAll = async (limit: number) => {
+    const items: string[] = [];
+    for (let cursor: string | null | undefined; cursor !== null; ) {
+      const { body } = await list({ limit: String(limit), ...(cursor === undefined ? {} : { cursor }) });
+      expect(body.items.length).toBeLessThanOrEqual(limit);
+      items.push(...body.items.map((item: { id?: unknown }) => JSON.stringify(item.id ?? item)));
+      cursor = body.nextCursor;
+    }
+    return items.sort();
+  };
+  const maximum = resolved(endpoint.parameters.find(({ name }) => name === "limit")?.schema ?? {}).maximum ?? 0;
+  // Work in the background may change a list between two readings.
+  await expect
+    .poll(
+      async () => {
+        const all = await readAll(maximum);
+        expect(all.length).toBeGreaterThanOrEqual(grows ? 3 : 0);
+        expect(await readAll(Math.max(1, Math.floor(all.length / 3)))).toEqual(all);
+        return true;
+      },
+      { timeout: 15_000 },
+    )
+    .toBe(true);
+  for (const query of [{ cursor: "nonsense" }, { cursor: encodeCursor([-1, -1, -1]) }, { limit: "0" }, { limit: String(maximum + 1) }]) {
+    expect(outcomeOf(await list(query)), JSON.stringify(query)).toBe("INVALID_MESSAGE");
+  }
+});
+
+/** Returns the types and actors of the entries in the journal that the requests with an ID have caused. */
+async function entriesOf(tenant: TestTenant, endpoint: Endpoint, requestId: string): Promise<Pick<JournalEntry, "type" | "actor">[]> {
+  if (endpoint.forOperators) {
+    return readRows(join(tenant.gateway.dataDir, "platform.db"), `SELECT type, actor FROM journal WHERE correlation_id = '${requestId}'`);
+  }
+  // Changes in the configuration store are recorded in the background, in their order.
+  const last = uniqueName();
+  await tenant.call("TenantSettings.update", { body: { settings: { last } }, headers: { "x-request-id": last } });
+  let entries: JournalEntry[] = [];
+  const newest = async () => {
+    entries = (await tenant.call("Journal.list", { query: { order: "newest" } })).items;
+    return entries.map(({ correlationid }) => correlationid);
+  };
+  await expect.poll(newest, { interval: 5 }).toContain(last);
+  return entries.filter(({ correlationid }) => correlationid === requestId);
+}
+
+test.each(WRITES)("$key takes effect and is recorded once, also beside rejected and repeated requests", async (endpoint) => {
+  const tenant = await tenantFor(endpoint);
+  const requestId = uniqueName();
+  const request = withHeaders(await tenant.prepare(endpoint), { "x-request-id": requestId });
+  if (has(endpoint, "ifMatch")) await tenant.send(withHeaders(request, { "if-match": '"999999"' }));
+  if (has(endpoint, "idempotencyKey")) {
+    const keyed = withHeaders(request, { "idempotency-key": requestId });
+    const answers = await Promise.all(Array.from({ length: CONCURRENT }, () => tenant.send(keyed)));
+    const handled = answers.filter((answer) => !answer.headers.has("idempotency-replayed") && outcomeOf(answer) !== "CONFLICT");
+    expect(handled.map(outcomeOf)).toEqual(["ok"]);
+    const replay = await tenant.send(keyed);
+    expect([replay.status, replay.headers.get("idempotency-replayed")]).toEqual([handled[0]?.status, "true"]);
+    // A stored answer has no secrets.
+    expect(handled[0]?.body ?? {}).toMatchObject(replay.body ?? {});
+    const other = endpoint.body === null ? { query: { other: "1" } } : { body: { ...request.body, other: 1 } };
+    expect(outcomeOf(await tenant.send({ ...keyed, ...other }))).toBe("CONFLICT");
+  } else {
+    expect(outcomeOf(await tenant.send(request))).toBe("ok");
+  }
+  const actor = `${endpoint.forOperators ? "operator" : "user"}:${tenant.userId}`;
+  const keys = RECORDED_BY_KEY.includes(endpoint.key) ? Object.values(Object.values(request.body ?? {})[0] ?? {}) : [true];
+  const count = Object.values(UNRECORDED).flat().includes(endpoint.key) ? 0 : keys.filter((value) => value !== null).length;
+  const entries = await entriesOf(tenant, endpoint, requestId);
+  expect(
+    entries.map((entry) => entry.actor),
+    entries.map(({ type }) => type).join(),
+  ).toEqual(Array(count).fill(actor));
+});
