@@ -15,7 +15,8 @@ test("a session without a name is named after its first prompt, once", async () 
   await client.join(sessionId);
   const { headers } = await gateway.request("GET", `/api/v1/sessions/${sessionId}`);
   await client.runTurn(sessionId, "# Fix the login test\nIt fails");
-  expect(await nameOf(gateway, sessionId)).toBe("Fix the login test");
+  // The name is stored in the background, and the turn may end first.
+  await expect.poll(() => nameOf(gateway, sessionId)).toBe("Fix the login test");
   await client.runTurn(sessionId, "Thanks");
   expect(await nameOf(gateway, sessionId)).toBe("Fix the login test");
   // A client that changes the session by its ETag is not disturbed.

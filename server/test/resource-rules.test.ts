@@ -13,7 +13,7 @@ import {
   readResource,
   withHeaders,
 } from "./endpoints/concurrent-writes.ts";
-import { ENDPOINTS, type Endpoint, endpointAt, exampleRequest, FULL_EXAMPLES } from "./endpoints/endpoints.ts";
+import { ENDPOINTS, type Endpoint, exampleRequest, FULL_EXAMPLES } from "./endpoints/endpoints.ts";
 import { uniqueName } from "./endpoints/fixture.ts";
 import { shareTenants } from "./endpoints/share-tenants.ts";
 import type { TestTenant } from "./endpoints/test-tenant.ts";
@@ -175,9 +175,10 @@ test.each(CONDITIONAL.filter(isCreating))("$key creates a resource once for conc
 test.each(endpointsWith("cursor"))("$key returns each item on exactly one page, and rejects bad paging", async (endpoint) => {
   const tenant = await tenantFor(endpoint);
   const request = await tenant.prepare(endpoint);
-  // Each preparation adds an item to a list that endpoints can add to.
-  const grows = !endpoint.path.includes("{") && endpointAt("POST", endpoint.path) !== undefined;
-  if (grows) for (let count = 1; count < 3; count++) await tenant.prepare(endpoint);
+  // Each preparation adds an item to a list, if an endpoint or a fixture can.
+  const isTopLevel = !endpoint.path.includes("{");
+  if (isTopLevel && !isOfGithub(endpoint)) for (let count = 1; count < 3; count++) await tenant.prepare(endpoint);
+  const grows = isTopLevel && ENDPOINTS.some((one) => isCreating(one) && one.path.replace(/\/\{\w+\}$/, "") === endpoint.path);
   const list = (query: Record<string, string>) => tenant.send({ ...request, query: { ...request.query, ...query } });
   const readAll = async (limit: number) => {
     const items: string[] = [];
