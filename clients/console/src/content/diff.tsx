@@ -6,7 +6,7 @@ import { memo } from "../ui/memo.ts";
 import { type Diff, type DiffPart, diffOf } from "./diff-parts.ts";
 import { visibleText } from "./visible-text.tsx";
 
-interface FileDiffProps {
+export interface FileDiffProps {
   readonly path: string;
   /** Null if the file is new. */
   readonly oldText: string | null;

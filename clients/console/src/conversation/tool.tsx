@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
 import { type ToolItem, titleOf } from "#sdk/view";
-import { FileDiff } from "../content/diff.tsx";
+import { LaterFileDiff } from "../content/later-diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
@@ -42,7 +42,7 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
     return (
       <>
         {diffs.map((diff) => (
-          <FileDiff key={diff.path} path={diff.path} oldText={diff.oldText} newText={diff.newText} />
+          <LaterFileDiff key={diff.path} path={diff.path} oldText={diff.oldText} newText={diff.newText} />
         ))}
       </>
     );

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PermissionRequested, ToolContent } from "#sdk";
-import { FileDiff } from "../content/diff.tsx";
+import { LaterFileDiff } from "../content/later-diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { text } from "../texts/en.ts";
 import { excerptOf } from "./excerpt.ts";
@@ -35,7 +35,7 @@ export function SubjectView({ request, hasPreview = true }: { request: Permissio
 }
 
 function Preview({ block }: { block: ToolContent }): ComponentChildren {
-  if (block.type === "diff") return <FileDiff path={block.path} oldText={block.oldText} newText={block.newText} />;
+  if (block.type === "diff") return <LaterFileDiff path={block.path} oldText={block.oldText} newText={block.newText} />;
   return block.type === "text" ? <LongText content={block.text} /> : null;
 }
 
