@@ -31,7 +31,7 @@ function inWords(item: TurnItem): string {
 }
 
 test.each(RELEASES)("recorded turns of each built-in agent have the items that people saw (%s)", async (release) => {
-  const file = new URL(`../../../../compatibility/released/${release}/expected.json`, import.meta.url);
+  const file = new URL(`../../../../scripts/compatibility/released/${release}/expected.json`, import.meta.url);
   const { sessions } = JSON.parse(await readFile(file, "utf8")) as { sessions: Record<string, Recorded> };
   const itemsOf = (agent: string) =>
     Object.values(sessions)
