@@ -56,7 +56,7 @@ test("every script, test file and source that the manual names exists", async ()
   const scripts = new Set(Object.keys(manifest.scripts));
   for (const [page, text] of manual) {
     for (const [, script = ""] of text.matchAll(/npm run ([\w:]+)/g)) if (!scripts.has(script)) missing.push(`${page}: npm run ${script}`);
-    const filters = [...text.matchAll(/npx vitest run ([^`\n]+?)(?= {2}|[`\n])/g)].flatMap(([, names = ""]) => names.split(" "));
+    const filters = [...text.matchAll(/npx vitest run ([^`\n]+?)(?= [ -]|[`\n])/g)].flatMap(([, names = ""]) => names.split(" "));
     for (const filter of filters)
       if (!files.some((path) => path.endsWith("test.ts") && path.includes(filter))) missing.push(`${page}: npx vitest run ${filter}`);
     for (const [, path = ""] of text.matchAll(SOURCE)) if (!(await exists(path))) missing.push(`${page}: ${path}`);
