@@ -1,4 +1,5 @@
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import { RECORD_USAGE, type RecordOptions, readRecordOptions } from "../command-line/record-options.ts";
 import { readSpec } from "../spec/spec.ts";
 import type { Observed } from "./relay/observed.ts";
@@ -13,6 +14,7 @@ export async function record(args: readonly string[]): Promise<number> {
     process.stdout.write(RECORD_USAGE);
     return 0;
   }
+  await mkdir(dirname(options.out), { recursive: true });
   const observed = await recorded(options);
   if (observed.length === 0) {
     process.stderr.write("Nothing was recorded, so no trace was written.\n");

@@ -87,7 +87,7 @@ test("a recorded trace in which one thing is changed fails at its step", async (
 });
 
 test("a recording ends by itself when as many connections have ended as it was asked for", async () => {
-  const out = join(folder, "one.ndjson");
+  const out = join(folder, "new-folder", "one.ndjson");
   const { url, ended } = await recorder("--out", out, "--connections", "1", "--covers", "WS-TURN-1");
   await echoTurn(url);
   expect(await ended).toEqual([0, null]);
