@@ -19,13 +19,15 @@ export interface ValueChange {
   readonly after?: unknown;
 }
 
+/** Types whose phrase follows from their name: `webhook.created` is "created the webhook". */
+type RegularType = Extract<keyof JournalData, `${string}.${"created" | "changed" | "deleted"}`>;
+const REGULAR_TYPE = /^(\w+)\.(created|changed|deleted)$/;
+
 /** Phrases that stand between the originator and the name of the resource. Those that end with a full stop need no resource. */
-const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
-  "session.created": "created the session",
+const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> & Partial<Record<RegularType, string>>> = {
   "session.updated": "changed the session",
   "session.archived": "archived the session",
   "session.unarchived": "unarchived the session",
-  "session.deleted": "deleted the session",
   "session.rewound": "rewound the session",
   "session.file_restored": "restored a file in the session",
   "session.settings_changed": "set the agent's options in the session",
@@ -60,24 +62,16 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "api_key.changed": "changed the API key",
   "api_key.rotated": "replaced the secret of the API key",
   "api_key.deleted": "deleted the API key",
-  "role.created": "created the role",
-  "role.changed": "changed the role",
-  "role.deleted": "deleted the role",
   "sign_in_provider.created": "set up the single sign-on provider",
   "sign_in_provider.changed": "changed the single sign-on provider",
   "sign_in_provider.deleted": "deleted the single sign-on provider",
-  "credential.changed": "changed the credential",
-  "credential.deleted": "deleted the credential",
   "credential.key_rotated": "rotated the encryption key of",
   "integration.connected": "connected the service",
   "integration.changed": "changed the connection to",
   "integration.disconnected": "disconnected the service",
-  "webhook.created": "created the webhook",
-  "webhook.changed": "changed the webhook",
   "webhook.rotated": "replaced the secret of the webhook",
   "webhook.disabled": "disabled the webhook",
   "webhook.tested": "tested the webhook",
-  "webhook.deleted": "deleted the webhook",
   "session.imported": "imported the session",
   "export.created": "started an export.",
   "export.completed": "completed an export.",
@@ -88,11 +82,8 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "issue.created": "created an issue at",
   "comment.created": "wrote a comment at",
   "pull_request.created": "created a pull request at",
-  "automation.created": "created the automation",
-  "automation.changed": "changed the automation",
   "automation.paused": "paused the automation",
   "automation.resumed": "resumed the automation",
-  "automation.deleted": "deleted the automation",
   "automation_run.created": "added a run of the automation",
   "automation_run.started": "started a run of the automation",
   "automation_run.waiting": "is waiting for approval of a run of the automation",
@@ -101,7 +92,6 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "automation_run.failed": "failed to complete a run of the automation",
   "automation_run.cancelled": "cancelled a run of the automation",
   "file.uploaded": "uploaded the file",
-  "file.deleted": "deleted the file",
   "file.restored": "restored the file",
   "file.purged": "permanently removed the file",
   "file.signed": "created a link to the file",
@@ -109,16 +99,6 @@ const ACTIONS: Readonly<Record<keyof JournalData, string>> = {
   "credits.granted": "added credits to the",
   "budget.changed": "changed the",
   "budget.exceeded": "noticed an exceeded soft limit:",
-  "setting.changed": "changed the setting",
-  "setting.deleted": "deleted the setting",
-  "project.changed": "changed the project",
-  "skill.changed": "changed the skill",
-  "skill.deleted": "deleted the skill",
-  "project.deleted": "deleted the project",
-  "room.changed": "changed the room",
-  "room.deleted": "deleted the room",
-  "device.changed": "changed the device",
-  "device.deleted": "deleted the device",
   "configuration.changed": "changed the entry",
   "configuration.deleted": "deleted the entry",
   "configuration.skipped": "could not record all changes of the configuration.",
@@ -139,7 +119,7 @@ export function describeEntry({ type, subject, actor, data, before, after, actor
     const count = Number(data["count"]);
     return { who, action: "was denied", resource: `${data["action"]}${count > 1 ? ` (${count} times)` : ""}` };
   }
-  const action = Object.hasOwn(ACTIONS, type) ? ACTIONS[type as keyof JournalData] : `${type.replace(/[._]/g, " ")}:`;
+  const action = actionOf(type);
   if (action.endsWith(".")) return { who, action: action.slice(0, -1), resource: "" };
   const isNew = before === null && after !== null;
   return {
@@ -147,6 +127,11 @@ export function describeEntry({ type, subject, actor, data, before, after, actor
     action: isNew ? action.replace(/^changed/, "created") : action,
     resource: subjectname ?? subject.slice(subject.indexOf("/") + 1),
   };
+}
+
+function actionOf(type: string): string {
+  const listed = Object.hasOwn(ACTIONS, type) ? ACTIONS[type as keyof JournalData] : undefined;
+  return listed ?? (REGULAR_TYPE.test(type) ? type.replace(REGULAR_TYPE, "$2 the $1") : `${type}:`).replace(/[._]/g, " ");
 }
 
 function nameOfActor(actor: string): string {
