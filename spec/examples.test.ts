@@ -27,7 +27,7 @@ test.each(SPECS)("$name: everything that crosses a wire has examples, and nothin
 test.each(WIRE)("%s has a minimal and a full example, and at least two that are wrong", (_, spec, type) => {
   const names = spec.examplesOf(type).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["valid-minimal", "valid-full"]));
-  expect(names.filter((name) => name.startsWith("invalid-")).length).toBeGreaterThanOrEqual(2);
+  expect(names.filter((name) => name.startsWith("invalid-")).length, `Add invalid-….json to ${type}/`).toBeGreaterThanOrEqual(2);
 });
 
 test("the name of an example says what it is, and its file is small and formatted", () => {
@@ -57,8 +57,8 @@ test.each(WITH_FIELDS)("the minimal example of %s has the required fields only, 
   const [, ...excluded] = not?.required ?? [];
   const others = "scope" in properties ? SCOPE_IDS.filter((name) => name !== `${String(full["scope"])}Id`) : [];
   const fields = Object.keys(properties).filter((name) => !excluded.includes(name) && !others.includes(name));
-  expect(Object.keys(spec.exampleObject(type, "valid-minimal")).sort()).toEqual([...required].sort());
-  expect(Object.keys(full).sort()).toEqual(fields.sort());
+  expect(Object.keys(spec.exampleObject(type, "valid-minimal")).sort(), `Edit ${type}/valid-minimal.json`).toEqual([...required].sort());
+  expect(Object.keys(full).sort(), `Edit ${type}/valid-full.json`).toEqual(fields.sort());
 });
 
 test("a valid example of configuration has the id of its scope, and no other, at any depth", () => {
@@ -109,7 +109,8 @@ test.each(WIRE)("the official emitter's schema of %s accepts the valid examples 
 test.each(SENT)("the examples of %s break every rule that a small file can break", (_, spec, type) => {
   const broken = new Set(spec.examplesOf(type).flatMap((example) => (example.valid ? [] : brokenRules(spec, type, parsed(example)))));
   const rules = rulesOf(spec, type).filter(({ keyword, limit = 0 }) => !(TOO_LONG[keyword] !== undefined && limit > TOO_LONG[keyword]));
-  expect(rules.map(({ name }) => name).filter((name) => !broken.has(name))).toEqual([]);
+  const unbroken = rules.map(({ name }) => name).filter((name) => !broken.has(name));
+  expect(unbroken, `Add an invalid-….json to ${type}/ for each of these rules`).toEqual([]);
 });
 
 /** Limits that a small file cannot reach: `spec/limits.test.ts` breaks them. */
