@@ -128,7 +128,7 @@ using TypeSpec.JsonSchema;
 @tagMetadata("GitHub", #{ description: "Repositories, issues and pull requests of GitHub, with the token of the tenant." })
 @tagMetadata("Webhooks", #{ description: "Endpoints that receive entries of the journal." })
 @tagMetadata("Integrations", #{ description: "Connections to other services, such as GitHub." })
-@tagMetadata("Roles", #{ description: "Predefined roles, and those of the tenant's own." })
+@tagMetadata("Roles", #{ description: "Predefined and custom roles." })
 @tagMetadata("API keys", #{ description: "Keys by which programs act for a member." })
 @tagMetadata("Journal", #{ description: "The record of everything that happened in the tenant, and its audit." })
 @tagMetadata("Projects", #{ description: "Projects group sessions." })

@@ -4692,7 +4692,7 @@ return errors === 0;
 }
 
 const schema131 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
-const schema132 = {"description":"Name of a role: a predefined one, such as `member`, or one of the tenant's own.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema132 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern57 = new RegExp("^[a-z][a-z0-9_-]*$");
 
 function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){

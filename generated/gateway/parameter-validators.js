@@ -10966,7 +10966,7 @@ return errors === 0;
 
 export const RolesRead_path = validate134;
 const schema234 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesRead_path"};
-const schema235 = {"description":"Name of a role: a predefined one, such as `member`, or one of the tenant's own.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema235 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern67 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
 function validate134(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){

@@ -124,7 +124,7 @@ export const SCALARS = {
   RepositoryOwner: { pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$", minLength: 1, maxLength: 100 },
   /** ID of a question or permission request from an agent. Unique within the session. */
   RequestId: { minLength: 1, maxLength: 128 },
-  /** Name of a role: a predefined one, such as `member`, or one of the tenant's own. */
+  /** Name of a role: a predefined one, such as `member`, or a custom one. */
   RoleName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
   /**
    * ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all

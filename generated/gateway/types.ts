@@ -3534,7 +3534,7 @@ export interface MemberUpdated {
   userId: UserId;
   /** The new role; null if the member was removed. */
   role: Role | null;
-  /** The new role if it is one of the tenant's own, as in `Member`. */
+  /** The new role if it is a custom role, as in `Member`. */
   customRole?: RoleName;
 }
 
@@ -4554,7 +4554,7 @@ export interface RoleDefinition {
   predefined: boolean;
 }
 
-/** A page of roles: the predefined ones from the most to the least privileged, then the tenant's own by name. */
+/** A page of roles: the predefined ones from the most to the least privileged, then the custom ones by name. */
 export interface RoleDefinitionPage {
   /** Items of this page. */
   items: RoleDefinition[];
@@ -4562,7 +4562,7 @@ export interface RoleDefinitionPage {
   nextCursor: Cursor | null;
 }
 
-/** Name of a role: a predefined one, such as `member`, or one of the tenant's own. */
+/** Name of a role: a predefined one, such as `member`, or a custom one. */
 export type RoleName = string;
 
 /** A room with its definition. */

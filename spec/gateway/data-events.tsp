@@ -142,7 +142,7 @@ model MemberUpdated {
   /** The new role; null if the member was removed. */
   role: Role | null;
 
-  /** The new role if it is one of the tenant's own, as in `Member`. */
+  /** The new role if it is a custom role, as in `Member`. */
   customRole?: RoleName;
 }
 

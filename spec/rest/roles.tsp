@@ -4,7 +4,7 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Name of a role: a predefined one, such as `member`, or one of the tenant's own. */
+/** Name of a role: a predefined one, such as `member`, or a custom one. */
 @minLength(1)
 @maxLength(64)
 @pattern("^[a-z][a-z0-9_-]*$")
@@ -25,7 +25,7 @@ model RoleDefinition {
   predefined: boolean;
 }
 
-/** A page of roles: the predefined ones from the most to the least privileged, then the tenant's own by name. */
+/** A page of roles: the predefined ones from the most to the least privileged, then the custom ones by name. */
 model RoleDefinitionPage is Page<RoleDefinition>;
 
 /** Request body for creating or replacing a role. */

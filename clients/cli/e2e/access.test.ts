@@ -20,7 +20,7 @@ test("a key is printed alone, works for commands, and no longer once deleted", a
   expect(await run(["keys", "list"], key)).toMatchObject({ code: 4 });
 });
 
-test("members get roles, predefined ones and the tenant's own", async () => {
+test("members get roles, predefined and custom ones", async () => {
   expect(await run(["roles", "set", "support", "--permission", "session:read"])).toMatchObject({ code: 0 });
   expect((await run(["members", "add", "jonas", "support"])).output).toMatch(/^jonas +support /m);
   expect((await run(["members", "set-role", "jonas", "admin"])).output).toMatch(/^jonas +admin /m);

@@ -22,6 +22,8 @@ async function sendNext(page: Page, prompt: string): Promise<void> {
 
 /** Returns the conversation as it is read, without times. */
 async function conversationOf(page: Page): Promise<string> {
+  // Diffs are loaded when the first one is shown.
+  await expect.poll(() => page.getByRole("log").locator(".skeleton").count()).toBe(0);
   const text = await page.getByRole("log").innerText();
   return text.replaceAll(/\d+(\.\d+)? (ms|s)\b/g, "…");
 }

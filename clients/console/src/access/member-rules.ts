@@ -1,6 +1,6 @@
 import type { Identity, Member, RoleDefinition } from "#sdk";
 
-/** The permissions of a person, and their role if it is one of the tenant's own. */
+/** The permissions of a person, and their role if it is a custom role. */
 type Person = Pick<Identity, "role" | "customRole" | "permissions">;
 
 /** Returns the roles with which a person may invite others: those of which they have every permission. Only owners make owners. Pure. */

@@ -18,7 +18,7 @@ characters fails with `AUTH_FAILED`.
 """
 
 RoleName: TypeAlias = str
-"""Name of a role: a predefined one, such as `member`, or one of the tenant's own."""
+"""Name of a role: a predefined one, such as `member`, or a custom one."""
 
 
 class AcceptedInvitation(TypedDict):
@@ -4096,7 +4096,7 @@ class MemberUpdated(TypedDict):
     role: Optional[Role]
     """The new role; null if the member was removed."""
     customRole: NotRequired[RoleName]
-    """The new role if it is one of the tenant's own, as in `Member`."""
+    """The new role if it is a custom role, as in `Member`."""
 
 
 class MessagePage(TypedDict):
@@ -4881,7 +4881,7 @@ class RoleDefinition(TypedDict):
 
 
 class RoleDefinitionPage(TypedDict):
-    """A page of roles: the predefined ones from the most to the least privileged, then the tenant's own by name."""
+    """A page of roles: the predefined ones from the most to the least privileged, then the custom ones by name."""
 
     items: list[RoleDefinition]
     """Items of this page."""
