@@ -4,7 +4,7 @@ import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { diskState } from "./fixtures/disk-state.ts";
 import { OPCODE, RawClient, type RawFrame, rawFrame } from "./fixtures/raw-socket.ts";
-import { startTestGateway } from "./fixtures/test-gateway.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 
 const PING = '{"type":"ping","ref":"mine"}';
 
@@ -24,21 +24,25 @@ const ofBytes = (bytes: number) => {
   return `${head}${"x".repeat(bytes - head.length - 2)}"}`;
 };
 
-test.each([
-  ["an overlong encoding", create(Buffer.from([0xc0, 0xaf])), "INVALID_JSON"],
-  ["a surrogate in UTF-8", create(Buffer.from([0xed, 0xa0, 0x80])), "INVALID_JSON"],
-  ["Latin-1", create(Buffer.from("é", "latin1")), "INVALID_JSON"],
-  ["a byte order mark", Buffer.concat([Buffer.from([0xef, 0xbb, 0xbf]), create("a")]), "INVALID_JSON"],
-  ["half a surrogate pair in an escape", create("\\ud800"), "INVALID_JSON"],
-  ["one level too deep", Buffer.from(nested(LIMITS.jsonDepth + 1)), "INVALID_JSON"],
-  ["a thousand levels too deep", Buffer.from(nested(1000)), "INVALID_JSON"],
-])("%s is rejected with the ref and type that can be read, the connection stays, nothing changes", async (_name, frame, code) => {
-  const gateway = await startTestGateway();
+const UNREADABLE: [string, Buffer][] = [
+  ["an overlong encoding", create(Buffer.from([0xc0, 0xaf]))],
+  ["a surrogate in UTF-8", create(Buffer.from([0xed, 0xa0, 0x80]))],
+  ["Latin-1", create(Buffer.from("é", "latin1"))],
+  ["a byte order mark", Buffer.concat([Buffer.from([0xef, 0xbb, 0xbf]), create("a")])],
+  ["half a surrogate pair in an escape", create("\\ud800")],
+  ["one level too deep", Buffer.from(nested(LIMITS.jsonDepth + 1))],
+  ["a thousand levels too deep", Buffer.from(nested(1000))],
+];
+
+test("bad JSON is rejected with the ref and type that can be read, the connection stays, nothing changes", async () => {
+  const gateway = await useGateway({ isPrivate: true });
   const client = await gateway.connect();
   const before = diskState(gateway.dataDir);
-  client.sendRaw(frame);
-  expect(await client.next("error")).toMatchObject({ code, ref: "mine", messageType: "create_session" });
-  expect(await client.ask({ type: "ping" })).toMatchObject({ type: "pong" });
+  for (const [name, frame] of UNREADABLE) {
+    client.sendRaw(frame);
+    expect(await client.next("error"), name).toMatchObject({ code: "INVALID_JSON", ref: "mine", messageType: "create_session" });
+    expect(await client.ask({ type: "ping" }), name).toMatchObject({ type: "pong" });
+  }
   expect(diskState(gateway.dataDir)).toEqual(before);
 });
 
@@ -57,7 +61,7 @@ test.each([
   ],
   ["a ref that is half a surrogate pair", Buffer.from('{"type":"ping","ref":"\\udc00"}'), "INVALID_JSON"],
 ])("%s is rejected without a ref, and the connection stays", async (_name, frame, code) => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   client.sendRaw(frame);
   const refusal = await client.next("error");
@@ -67,14 +71,14 @@ test.each([
 });
 
 test("nesting up to the limit is accepted", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   client.sendRaw(nested(LIMITS.jsonDepth));
   expect(await client.next("session_created")).toMatchObject({ ref: "mine" });
 });
 
 test("a binary frame is INVALID_MESSAGE, even when it holds a message", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   client.sendRaw(Buffer.from(PING), { binary: true });
   expect(await client.next("error")).toMatchObject({ code: "INVALID_MESSAGE" });
@@ -82,7 +86,7 @@ test("a binary frame is INVALID_MESSAGE, even when it holds a message", async ()
 });
 
 test("a message of exactly the largest size is answered, whole or in fragments", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   client.sendRaw(ofBytes(LIMITS.frameBytes));
   expect(await client.next("pong")).toMatchObject({ ref: "mine" });
@@ -94,7 +98,7 @@ test("a message of exactly the largest size is answered, whole or in fragments",
 });
 
 test("one byte more is MESSAGE_TOO_LARGE and closes the connection with 1009, whole or in fragments", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const bytes = Buffer.from(ofBytes(LIMITS.frameBytes + 1));
   const whole: RawFrame[] = [{ payload: bytes }];
   const size = LIMITS.frameBytes / 16;
@@ -130,7 +134,7 @@ const VIOLATIONS: [string, RawFrame][] = [
 ];
 
 test.each(VIOLATIONS)("%s closes the connection with 4400, whether authenticated or not, and no other one", async (_name, frame) => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const innocent = await gateway.connect("acme~ada");
   const headers: Record<string, string>[] = [{}, { Authorization: "Bearer acme~ada" }];
   for (const header of headers) {
@@ -144,7 +148,7 @@ test.each(VIOLATIONS)("%s closes the connection with 4400, whether authenticated
 });
 
 test("nothing follows the close frame, not even the answer to what was sent before the violation", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const raw = await RawClient.connect(gateway.url);
   await raw.hear("authenticated");
   const messages = Array.from({ length: 10 }, (_, index) => ({ payload: `{"type":"create_session","agentType":"echo","ref":"${index}"}` }));
@@ -155,7 +159,7 @@ test("nothing follows the close frame, not even the answer to what was sent befo
 });
 
 test("nothing follows the close frame when the client says goodbye behind its messages", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const raw = await RawClient.connect(gateway.url);
   await raw.hear("authenticated");
   const messages = Array.from({ length: 10 }, (_, index) => ({ payload: `{"type":"create_session","agentType":"echo","ref":"${index}"}` }));
@@ -166,7 +170,7 @@ test("nothing follows the close frame when the client says goodbye behind its me
 });
 
 test("a client that vanishes in the middle of a frame, or of a handshake, takes nobody with it", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const innocent = await gateway.connect();
   for (let count = 0; count < 20; count++) {
     const raw = await RawClient.connect(gateway.url);

@@ -7,6 +7,7 @@ import type { ErrorCode } from "../../generated/gateway/types.ts";
 import { definition, GATEWAY } from "../../spec/test/gateway-model.ts";
 import { brokenValues } from "./fixtures/broken-values.ts";
 import { diskState, settle } from "./fixtures/disk-state.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 import type { TestClient } from "./fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
 
@@ -72,7 +73,6 @@ interface Broken {
   message: Message;
 }
 
-const BY_TYPE = GATEWAY.messages.map((model): [string, MessageModel] => [model.type, model]);
 const ABOUT_SESSIONS = GATEWAY.messages.filter(({ sessionProperty }) => sessionProperty !== null);
 
 /** Every broken message of a type, but for those whose `type` or `ref` is broken. */
@@ -121,28 +121,28 @@ test("a valid value is written down for every field of every message", () => {
   expect(GATEWAY.messages).toHaveLength(33);
 });
 
-test.each(BY_TYPE)("%s: whatever breaks a rule gets one error that names the field, and changes nothing", async (type, model) => {
+test("whatever breaks a rule of a message gets one error that names the field, and changes nothing", async () => {
   const gateway = await startTestGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await owner.createSession();
   const before = await settled(gateway, owner);
-  const broken = brokenMessages(model);
-  for (const some of chunks(broken)) {
+  for (const some of chunks(GATEWAY.messages.flatMap(brokenMessages))) {
     const client = await gateway.connect("acme~ada");
     const messages = some.map(({ message }, index) => ({ ...message, ref: `ref-${index}` }));
     const answers = await answersTo(client, messages);
     expect(answers).toHaveLength(some.length);
-    for (const [index, { name, pointer }] of some.entries()) {
+    for (const [index, { name, pointer, message }] of some.entries()) {
+      const label = `${message["type"]} ${pointer} ${name}`;
       const answer = answers[index] as { message: string; details: { path: string }[] };
-      expect(answer, `${pointer} ${name}`).toMatchObject({
+      expect(answer, label).toMatchObject({
         type: "error",
         code: "INVALID_MESSAGE",
         ref: `ref-${index}`,
-        messageType: type,
+        messageType: message["type"],
       });
       expect(
         answer.details.map(({ path }) => path),
-        `${pointer} ${name}`,
+        label,
       ).toContain(pointer);
       expect(answer.message.length).toBeLessThanOrEqual(LIMITS.errorMessageLength);
     }
@@ -151,7 +151,7 @@ test.each(BY_TYPE)("%s: whatever breaks a rule gets one error that names the fie
 });
 
 test("a ref that breaks a rule is named, and not repeated", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   for (const { type } of GATEWAY.messages) {
     const client = await gateway.connect("acme~ada");
     const refs = [null, true, 7, [], {}, "", "a".repeat(65), "😀".repeat(65)];
@@ -175,7 +175,7 @@ test.each([
   ["what every object inherits", { type: "constructor" }],
   ["very long", { type: "p".repeat(5000) }],
 ])("a type that is %s is INVALID_MESSAGE with the ref, and names the type", async (_name, message) => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const reply = await client.request({ ...message, ref: "mine" }, "error");
   expect(reply).toMatchObject({ code: "INVALID_MESSAGE", ref: "mine", details: [{ path: "/type" }] });
@@ -204,7 +204,7 @@ const ABOUT_NOTHING: Readonly<Record<string, ErrorCode>> = {
 };
 
 test("fields that nobody knows are passed over", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   for (const { type, reply, sessionProperty } of GATEWAY.messages) {
     const client = await gateway.connect();
     const sessionId = sessionProperty === null ? {} : { sessionId: await client.createSession() };

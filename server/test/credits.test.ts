@@ -2,11 +2,11 @@ import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { DrivenAgent } from "../agents/driven-agent.ts";
-import { balance, type Entry, entries, grant } from "../billing/testing/test-ledger.ts";
+import { balance, type Entry, entries } from "../billing/testing/test-ledger.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
-import { startTestGateway } from "./fixtures/test-gateway.ts";
+import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
 
 const TENANT = DEVELOPER.tenantId;
 
@@ -39,13 +39,17 @@ async function withStorage<Result>(root: string, use: (storage: Storage) => Prom
   }
 }
 
+async function grant(gateway: TestGateway, amount: string): Promise<void> {
+  expect((await gateway.request("POST", "/api/v1/billing/grants", { body: { amount } })).status).toBe(201);
+}
+
 const ledgerOf = (dataDir: string): Promise<{ sum: string; booked: Entry[] }> =>
   withStorage(dataDir, async (storage) => ({ sum: await balance(storage, TENANT), booked: await entries(storage, TENANT) }));
 
 test("a turn that the balance does not cover is rejected before any agent is called, and leaves nothing behind", async () => {
   const [dataDir, catalogue] = [await temporaryFolder(), new PricedCatalogue()];
-  await withStorage(dataDir, (storage) => grant(storage, TENANT, "4.999999"));
   const gateway = await startTestGateway({ dataDir, catalogue });
+  await grant(gateway, "4.999999");
   const client = await gateway.connect();
   const sessionId = await client.createSession("priced");
   await client.join(sessionId);
@@ -69,8 +73,8 @@ test("a turn that the balance does not cover is rejected before any agent is cal
 
 test("turns are charged until the balance covers no more", async () => {
   const [dataDir, catalogue] = [await temporaryFolder(), new PricedCatalogue()];
-  await withStorage(dataDir, (storage) => grant(storage, TENANT, "8"));
   const gateway = await startTestGateway({ dataDir, catalogue });
+  await grant(gateway, "8");
   const client = await gateway.connect();
   const [sessionId, free] = [await client.createSession("priced"), await client.createSession("echo")];
   await client.join(sessionId);
@@ -140,8 +144,8 @@ class RequestingCatalogue extends AgentCatalogue {
 
 test("50 turns at once against a balance for 3 spend no more than the balance and one request", async () => {
   const [dataDir, catalogue] = [await temporaryFolder(), new RequestingCatalogue()];
-  await withStorage(dataDir, (storage) => grant(storage, TENANT, "15"));
   const gateway = await startTestGateway({ dataDir, catalogue });
+  await grant(gateway, "15");
   const clients = await Promise.all(Array.from({ length: 50 }, () => gateway.connect()));
   const sessions = await Promise.all(clients.map((client) => client.createSession("priced")));
   for (const [index, client] of clients.entries()) await client.join(sessions[index] as string);
@@ -167,8 +171,8 @@ test("50 turns at once against a balance for 3 spend no more than the balance an
 test("a session that is deleted gives back what was set aside for turns that wait in it", async () => {
   const dataDir = await temporaryFolder();
   const catalogue = new AgentCatalogue({ priced: { runtime: "demo", script: "coding-agent", pricing: { reserve: "5", turn: "2" } } });
-  await withStorage(dataDir, (storage) => grant(storage, TENANT, "100"));
   const gateway = await startTestGateway({ dataDir, catalogue });
+  await grant(gateway, "100");
   const client = await gateway.connect();
   const sessionId = await client.createSession("priced");
   await client.join(sessionId);
@@ -186,7 +190,7 @@ test("a fork of a session whose turn is running leaves the credits of the turn a
   const catalogue = new AgentCatalogue({ priced: { runtime: "demo", script: "coding-agent", pricing: { reserve: "5", turn: "2" } } });
   const gateway = await startTestGateway({ catalogue });
   const credits = async () => (await gateway.request("GET", "/api/v1/billing/balance")).json();
-  await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "10" } });
+  await grant(gateway, "10");
   const client = await gateway.connect();
   const sessionId = await client.createSession("priced");
   await client.join(sessionId);
@@ -203,8 +207,8 @@ test("a fork of a session whose turn is running leaves the credits of the turn a
 
 test("what was set aside for a turn that a kill kept from being recorded is given back at the next start", async () => {
   const [dataDir, catalogue] = [await temporaryFolder(), new PricedCatalogue()];
-  await withStorage(dataDir, (storage) => grant(storage, TENANT, "10"));
   const first = await startTestGateway({ dataDir, catalogue });
+  await grant(first, "10");
   const sessionId = await (await first.connect()).createSession("priced");
   await first.close();
   await withStorage(dataDir, async (storage) => {

@@ -7,6 +7,7 @@ import { GATEWAY } from "../../spec/test/gateway-model.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { testVerifier } from "../identity/people/auth/testing/test-verifier.ts";
 import { diskState, settle } from "./fixtures/disk-state.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 import { SseClient } from "./fixtures/sse-client.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
@@ -88,7 +89,7 @@ test("every endpoint answers another tenant's session like one that does not exi
 
 test("project ids, cursors, keys, turn ids and member ids of one tenant mean nothing in another", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const { ada, projectId, cursor, keyed } = await livedIn(gateway, agents);
   const eve = await gateway.connect(EVE);
   const own = await eve.createSession("scripted");
@@ -120,7 +121,7 @@ test("project ids, cursors, keys, turn ids and member ids of one tenant mean not
 });
 
 test("the same user id in two tenants is two people", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const [here, there] = [await gateway.connect("acme~ada"), await gateway.connect("globex~ada")];
   await here.request({ type: "manage_members", action: "add", userId: "second", role: "owner" }, "member_list");
   const second = await gateway.connect("acme~second");
@@ -146,7 +147,7 @@ test("a name that one tenant's id is the beginning of, or that differs in case, 
 
 test("nothing that happens in one tenant is heard in another, on sockets and streams, whatever happens", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const eve = await gateway.connect(EVE);
   const own = await eve.createSession("scripted");
   await eve.join(own);
@@ -168,7 +169,7 @@ test("nothing that happens in one tenant is heard in another, on sockets and str
 });
 
 test("another tenant's session takes as long to be rejected as one that does not exist", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect(ADA);
   const foreign = await ada.createSession();
   await ada.join(foreign);

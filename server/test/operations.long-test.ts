@@ -89,7 +89,14 @@ function logOf({ output }: GatewayProcess): LogLine[] {
 async function startWithTokens(issuerUrl: string, dataDir: string): Promise<GatewayProcess> {
   return GatewayProcess.start({
     dataDir,
-    env: { DEV_MODE: "false", AUTH_URL: issuerUrl, AUTH_AUDIENCE: "gateway", HOST: "127.0.0.1", LOG_LEVEL: "trace" },
+    env: {
+      DEV_MODE: "false",
+      AUTH_URL: issuerUrl,
+      AUTH_AUDIENCE: "gateway",
+      HOST: "127.0.0.1",
+      TRUSTED_PROXIES: "127.0.0.1",
+      LOG_LEVEL: "trace",
+    },
   });
 }
 
@@ -301,15 +308,17 @@ test("the log is a JSON object a line that says whose it is about, and holds no 
   expect(await client.refusal({ type: "get_events", sessionId: broken })).toBe("INTERNAL");
 
   const verdicts = new Set<string>();
-  for (const token of [good, unlucky, ...bad]) {
+  for (const [index, token] of [good, unlucky, ...bad].entries()) {
+    // Failures are limited by address, and each of these tokens has to be read.
+    const from = { "x-forwarded-for": `192.0.2.${index + 1}` };
     for (const way of [
-      TestClient.open(gateway.url, { authorization: `Bearer ${token}` }),
-      TestClient.open(gateway.url, {}, ["diminuendo.v1", `bearer.${token}`]),
-      TestClient.open(gateway.url, { origin: "https://evil.example", authorization: `Bearer ${token}` }),
+      TestClient.open(gateway.url, { ...from, authorization: `Bearer ${token}` }),
+      TestClient.open(gateway.url, from, ["diminuendo.v1", `bearer.${token}`]),
+      TestClient.open(gateway.url, { ...from, origin: "https://evil.example", authorization: `Bearer ${token}` }),
     ]) {
       await Promise.race([way.closed, way.next("authenticated")]);
     }
-    const asked = TestClient.open(gateway.url);
+    const asked = TestClient.open(gateway.url, from);
     await asked.next("welcome");
     const verdict = await asked.ask({ type: "authenticate", token });
     verdicts.add("code" in verdict ? verdict.code : verdict.type);
@@ -317,14 +326,11 @@ test("the log is a JSON object a line that says whose it is about, and holds no 
     asked.send({ type: token });
     asked.sendRaw(`{"type":"authenticate","token":"${token}"`);
     await asked.next("error", ({ code }) => code === "INVALID_JSON");
-    const headers = { authorization: `Bearer ${token}`, "x-request-id": "my-request" };
+    const headers = { ...from, authorization: `Bearer ${token}`, "x-request-id": "my-request" };
     for (const path of ["sessions", `sessions/${broken}/events`, "nowhere"]) {
       await fetch(`${gateway.url}/api/v1/${path}`, { headers });
       await fetch(`${gateway.url}/api/v1/${path}?token=${token}`, { method: "POST", headers, body: token });
     }
-    // Who has guessed too often is not heard; these guesses are to be heard.
-    await gateway.end("SIGTERM");
-    await gateway.restart();
   }
   expect(verdicts).toEqual(new Set(["authenticated", "INTERNAL", "AUTH_FAILED"]));
   expect(await gateway.end("SIGTERM")).toBe(0);

@@ -233,11 +233,15 @@ test("every endpoint, message and method does for each caller what the table of 
   const gateway = await start();
   const callers = await callersIn(gateway, "acme");
   const wrong: string[] = [];
+  /** The session of each caller, until a request may have deleted or archived it. */
+  const sessions = new Map<string, string>();
   for (const { name, needs, isScoped, isOpenToAll = false, isForPeople = false, needsRecentSignIn = false, send } of ALL) {
     const as = async ({ name: caller, token, permissions: had }: Caller) => {
       const may = isOpenToAll || (needs.every((permission) => had.includes(permission)) && !(isForPeople && caller === "key"));
       const refusal = !may ? "FORBIDDEN" : needsRecentSignIn && caller === "old sign-in" ? "STEP_UP_REQUIRED" : null;
-      const code = await send(gateway, token, isScoped && may ? await newSession(gateway) : randomUUID());
+      if (isScoped && may && !sessions.has(caller)) sessions.set(caller, await newSession(gateway));
+      const code = await send(gateway, token, (isScoped && may ? sessions.get(caller) : undefined) ?? randomUUID());
+      if (isScoped && may && /delete|archive/i.test(name)) sessions.delete(caller);
       if (refusal === null ? STOPPED.has(code) : code !== refusal) wrong.push(`${name} as ${caller}: ${code}`);
     };
     await Promise.all(callers.map(as));

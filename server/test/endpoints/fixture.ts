@@ -20,8 +20,10 @@ export interface Fixture {
   readonly requests: Readonly<Record<string, Prepare>>;
   /** Settings of the gateway that all endpoints share. */
   readonly config?: Partial<Config>;
-  /** Settings of a gateway that is started for each of `requests`, because they would disturb the shared one. */
+  /** Settings of a gateway that only the resource of `requests` uses, because they would disturb the shared one. */
   readonly privateGateway?: Partial<Config>;
+  /** True if `requests` end their gateway, so that each test needs a new one. */
+  readonly endsGateway?: true;
   /** True if the IDs in the paths of `requests` mean the same to all tenants, as the names of agents do. */
   readonly hasGlobalIds?: true;
 }

@@ -22,32 +22,40 @@ export function sharedOptions() {
 }
 
 /**
- * Returns a function that provides tenants on the one gateway of a test file, which starts on the first call. The endpoints of a resource
- * share a tenant, unless their fixture asks for a private gateway. Without an endpoint, the tenant is new.
+ * Returns a function that provides tenants on the gateways of a test file, which start on first use. The endpoints of a resource share a
+ * tenant, unless they end their gateway. Without an endpoint, the tenant is new.
  */
 export function shareTenants(): (endpoint?: Endpoint) => Promise<TestTenant> {
   const { agents, options } = sharedOptions();
+  const gateways: TestGateway[] = [];
   let shared: Promise<TestGateway> | undefined;
-  const tenants = new Map<string, TestTenant>();
+  const tenants = new Map<string, Promise<TestTenant>>();
   afterAll(async () => {
-    const gateway = await shared;
-    await gateway?.close();
-    if (gateway !== undefined) await rm(gateway.dataDir, { recursive: true, force: true, maxRetries: 5 });
+    for (const gateway of gateways) await gateway.close();
+    for (const { dataDir } of gateways) await rm(dataDir, { recursive: true, force: true, maxRetries: 5 });
   });
-  return async (endpoint) => {
-    const settings = endpoint?.fixture.privateGateway;
+  const open = async (settings: Partial<Config> = {}, folder?: string) => {
+    const dataDir = folder ?? (await mkdtemp(join(tmpdir(), "diminuendo-")));
+    const gateway = await openTestGateway({ ...options, dataDir, config: { ...options.config, ...settings } });
+    gateways.push(gateway);
+    return gateway;
+  };
+  const newTenant = async (settings?: Partial<Config>) => {
     if (settings === undefined) {
-      shared ??= mkdtemp(join(tmpdir(), "diminuendo-")).then((dataDir) => openTestGateway({ ...options, dataDir }));
-      const key = endpoint?.resource ?? uniqueName();
-      const tenant = tenants.get(key) ?? new TestTenant(await shared, agents, OWNER);
-      tenants.set(key, tenant);
-      return tenant;
+      shared ??= open();
+      return new TestTenant(await shared, agents, OWNER);
     }
     // The owners join before the settings apply, because they may require an invitation.
-    const before = new TestTenant(await startTestGateway(options), agents, OWNER);
+    const before = new TestTenant(await open(), agents, OWNER);
     for (const tenant of [before, before.neighbor()]) await tenant.call("Me.read");
     await before.gateway.close();
-    const gateway = await startTestGateway({ ...options, dataDir: before.gateway.dataDir, config: { ...options.config, ...settings } });
-    return new TestTenant(gateway, agents, OWNER, before.id);
+    return new TestTenant(await open(settings, before.gateway.dataDir), agents, OWNER, before.id);
+  };
+  return async (endpoint) => {
+    if (endpoint?.fixture.endsGateway) return new TestTenant(await startTestGateway(options), agents, OWNER);
+    const key = endpoint?.resource ?? uniqueName();
+    const tenant = tenants.get(key) ?? newTenant(endpoint?.fixture.privateGateway);
+    tenants.set(key, tenant);
+    return tenant;
   };
 }

@@ -1,3 +1,3 @@
 import type { Fixture } from "../../../test/endpoints/fixture.ts";
 
-export default { privateGateway: {}, requests: { "Gateways.drain": () => ({}) } } satisfies Fixture;
+export default { endsGateway: true, requests: { "Gateways.drain": () => ({}) } } satisfies Fixture;
