@@ -18,6 +18,7 @@ const PROGRAMS = [
   "server/identity/provider/main.ts",
   "server/**/*.worker.ts",
   "server/agents/acp/testing/test-agent.ts",
+  "server/features/tenants/testing/kill-in-purge.ts",
   "conformance/agent/main.ts",
 ];
 /** Packages that most starts load. They are bundled with their dependencies; all others are loaded from `node_modules`. */
