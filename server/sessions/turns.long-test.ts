@@ -3,13 +3,14 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import { SESSION_STATUS_MOVES } from "../../generated/gateway/state-machines.ts";
 import type { DurableEvent } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
+import { type SharedGatewayOptions, useGateway } from "../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../test/fixtures/test-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** A gateway with the agent `scripted`, which the test controls, and a client that has joined a session. */
-async function joined() {
+async function joined(options: SharedGatewayOptions = {}) {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ ...options, catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
@@ -66,7 +67,7 @@ test("the same clientTurnId in another session starts a turn", async () => {
 });
 
 test("a clientTurnId is remembered across a restart of the gateway", async () => {
-  const { agents, gateway, client, sessionId } = await joined();
+  const { agents, gateway, client, sessionId } = await joined({ isPrivate: true });
   const { turnId } = await run(client, sessionId, { clientTurnId: "mine" });
   (await agents.next()).complete();
   await client.turnEnd(turnId ?? "");
@@ -127,7 +128,7 @@ test("the queue holds as many turns as the limit allows", async () => {
 });
 
 test("queued turns survive a restart and run without a request", async () => {
-  const { agents, gateway, client, sessionId } = await joined();
+  const { agents, gateway, client, sessionId } = await joined({ isPrivate: true });
   await run(client, sessionId);
   await agents.next();
   const waiting = await run(client, sessionId, { whenBusy: "queue", text: "I can wait" });
@@ -308,7 +309,7 @@ test("an agent that cannot be started fails the turn with AGENT_UNAVAILABLE", as
 });
 
 test("a shutdown during a turn ends the turn with the reason", async () => {
-  const { agents, gateway, client, sessionId } = await joined();
+  const { agents, gateway, client, sessionId } = await joined({ isPrivate: true });
   const { turnId } = await run(client, sessionId);
   await agents.next();
   const closing = gateway.close();

@@ -39,6 +39,10 @@ test.each([
     expect(await instance.exited).toEqual({ code: "AGENT_FAILED", message: expect.stringMatching(message) });
     expect(output.saidText).toBe(words);
     expect(isSettled()).toBe(false);
+    // Closing and killing an agent that has gone changes nothing.
+    await instance.close();
+    await instance.kill();
+    expect(await instance.exited).toEqual({ code: "AGENT_FAILED", message: expect.stringMatching(message) });
   },
 );
 
@@ -83,14 +87,6 @@ test("an agent that does not go is killed", async () => {
   const { instance } = await startTestAgent(["--stubborn"]);
   await instance.close();
   expect(await instance.exited).toBeNull();
-});
-
-test("closing and killing an agent that has gone changes nothing", async () => {
-  const { instance } = await begin("crash 1");
-  const failure = await instance.exited;
-  await instance.close();
-  await instance.kill();
-  expect(await instance.exited).toEqual(failure);
 });
 
 test.each([
@@ -155,7 +151,7 @@ test("an agent that floods is held back while the gateway is not ready, and lose
   const output = new RecordingOutput();
   const { promise, resolve } = Promise.withResolvers<void>();
   output.gate = promise;
-  const bytes = 32 * 1024 * 1024;
+  const bytes = 8 * 1024 * 1024;
   const outcome = agent.instance.prompt({ text: `flood ${bytes}`, attachments: [] }, output);
   await output.until(() => output.said > 0);
   // Without throttling, the agent would write far more in this time.

@@ -1,15 +1,16 @@
 import { createHash } from "node:crypto";
-import { expect, test } from "vitest";
-import type { AcpAgent, SessionStatus } from "../../../generated/gateway/types.ts";
+import { mkdtemp } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, inject, test } from "vitest";
+import type { SessionStatus } from "../../../generated/gateway/types.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { openTestGateway, startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { isRunning, runningWith } from "../process/testing/processes.ts";
 import { checkLog } from "../testing/session-log.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
 
 interface Stage {
-  gateway: TestGateway;
   client: TestClient;
   sessionId: string;
   /** Starts a turn and returns its ID. */
@@ -22,16 +23,29 @@ interface Stage {
   events(): ReturnType<TestClient["eventsOf"]>;
 }
 
-/** Starts a gateway with a session of the test agent, and a client that has joined it. */
-async function stage(args: string[] = [], entry: Partial<AcpAgent> = {}): Promise<Stage> {
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry(args, entry) }) });
+const AGENTS = {
+  tester: testAgentEntry(),
+  loading: testAgentEntry(["--load"]),
+  deaf: testAgentEntry(["--deaf"]),
+  impatient: testAgentEntry([], { silenceMs: 1000 }),
+  missing: testAgentEntry([], { command: "/no/such/program" }),
+};
+
+let shared: TestGateway;
+
+beforeAll(async () => {
+  shared = await openTestGateway({ dataDir: await mkdtemp(join(inject("runFolder"), "acp-")), catalogue: new AgentCatalogue(AGENTS) });
+  return shared.close;
+});
+
+/** Creates a session of a test agent, and a client that has joined it. The agent ends with the file. */
+async function stage(agentType: keyof typeof AGENTS = "tester", gateway = shared): Promise<Stage> {
   const client = await gateway.connect();
-  const sessionId = await client.createSession("tester");
+  const sessionId = await client.createSession(agentType);
   await client.join(sessionId);
   const begin = async (text: string, fields: Record<string, unknown> = {}) =>
     (await client.request({ type: "run_turn", sessionId, text, ...fields }, "ack")).turnId ?? "";
   return {
-    gateway,
     client,
     sessionId,
     begin,
@@ -45,7 +59,7 @@ async function stage(args: string[] = [], entry: Partial<AcpAgent> = {}): Promis
   };
 }
 
-test("an edit leaves a version of the file whose hash is that of its bytes, within the turn", async () => {
+test("an edit leaves a version of the file with the hash of its bytes, and a command streams, each within its turn", async () => {
   const { client, sessionId, run, events } = await stage();
   expect(await run("edit src/a.txt hello")).toMatchObject({ type: "turn_complete", stopReason: "end_turn" });
   const types = events().map(({ type }) => type);
@@ -66,14 +80,13 @@ test("an edit leaves a version of the file whose hash is that of its bytes, with
   });
   const read = { type: "file_at_iteration", sessionId, path: "src/a.txt", iteration: 1 };
   expect(await client.request(read, "file_content")).toMatchObject({ content: "hello" });
-});
 
-test("a command streams and completes within the turn", async () => {
-  const { run, events } = await stage();
   await run('run {"command":"echo out"}');
-  const types = events().map(({ type }) => type);
-  expect(types.filter((type) => type.startsWith("terminal"))).toEqual(["terminal.stream", "terminal.complete"]);
-  expect(types.indexOf("terminal.complete")).toBeLessThan(types.indexOf("tool_result"));
+  const later = events()
+    .slice(types.length)
+    .map(({ type }) => type);
+  expect(later.filter((type) => type.startsWith("terminal"))).toEqual(["terminal.stream", "terminal.complete"]);
+  expect(later.indexOf("terminal.complete")).toBeLessThan(later.indexOf("tool_result"));
 });
 
 test("a permission makes the session wait for a person, whose choice the agent is told", async () => {
@@ -87,8 +100,8 @@ test("a permission makes the session wait for a person, whose choice the agent i
   expect(events().find(({ type }) => type === "approval_resolved")).toMatchObject({ requestId, approved: true, optionId: "yes" });
 });
 
-test("a question takes a person's answers to the agent", async () => {
-  const { client, sessionId, begin, events } = await stage();
+test("a question takes a person's answers to the agent, and one that is withdrawn does not keep the session waiting", async () => {
+  const { client, sessionId, begin, run, events } = await stage();
   const turnId = await begin("ask");
   const { requestId, fields } = await client.next("question_requested");
   expect(fields).toMatchObject({ type: "object", required: ["name"] });
@@ -99,9 +112,13 @@ test("a question takes a person's answers to the agent", async () => {
     answers: { name: "Ada" },
     dismissed: false,
   });
+
+  expect(await run("withdraw 20")).toMatchObject({ type: "turn_complete" });
+  const states = events().flatMap((event) => (event.type === "session_state" ? [event.status] : []));
+  expect(states.slice(-3)).toEqual(["waiting", "running", "ready"]);
 });
 
-test("a turn is stopped in the middle, and the same agent takes the next one", async () => {
+test("a turn is stopped in the middle or while it waits for a person, and the same agent takes the next one", async () => {
   const { client, sessionId, begin, run, events } = await stage();
   const turnId = await begin("work");
   await client.next("text_delta");
@@ -109,14 +126,11 @@ test("a turn is stopped in the middle, and the same agent takes the next one", a
   expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_stopped", partialText: "working stopping" });
   expect(await run("say next")).toMatchObject({ type: "turn_complete", finalText: "next" });
   expect(events().filter((event) => event.type === "session_state" && event.status === "activating")).toHaveLength(1);
-});
 
-test("stopping a turn that waits for a person settles the question and tells the agent", async () => {
-  const { client, sessionId, begin, events } = await stage();
-  const turnId = await begin("permission");
+  const waiting = await begin("permission");
   const { requestId } = await client.next("permission_requested");
   await client.request({ type: "stop_turn", sessionId }, "ack");
-  expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_stopped", partialText: '{"outcome":"cancelled"}' });
+  expect(await client.turnEnd(waiting)).toMatchObject({ type: "turn_stopped", partialText: '{"outcome":"cancelled"}' });
   expect(events().filter(({ type }) => type === "approval_resolved")).toMatchObject([{ requestId, approved: false }]);
 });
 
@@ -128,13 +142,6 @@ test("guidance reaches the agent within the turn, and withdraws what it had aske
   expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_complete", finalText: '{"outcome":"cancelled"}nevermind' });
   expect(events().filter(({ type }) => type === "approval_resolved")).toMatchObject([{ requestId, approved: false, userId: "system" }]);
   expect(await client.refusal({ type: "answer_question", sessionId, requestId, optionId: "yes" })).toBe("QUESTION_NOT_FOUND");
-});
-
-test("what an agent asks and withdraws does not keep the session waiting", async () => {
-  const { run, events } = await stage();
-  expect(await run("withdraw 20")).toMatchObject({ type: "turn_complete" });
-  const states = events().flatMap((event) => (event.type === "session_state" ? [event.status] : []));
-  expect(states.slice(-3)).toEqual(["waiting", "running", "ready"]);
 });
 
 test("an agent that crashes fails its turn with its last words in the log, and the next turn has a new one", async () => {
@@ -151,7 +158,7 @@ test("an agent that crashes fails its turn with its last words in the log, and t
 });
 
 test("an agent that comes back after a crash remembers its session, and what it replays does not reach the log", async () => {
-  const { run, events } = await stage(["--load"]);
+  const { run, events } = await stage("loading");
   await run("crash 1");
   expect(await run("say back")).toMatchObject({ finalText: "back" });
   const said = events().flatMap((event) => (event.type === "text_delta" ? [event.text] : []));
@@ -159,7 +166,7 @@ test("an agent that comes back after a crash remembers its session, and what it 
 });
 
 test("an agent that is silent for too long fails its turn and is killed with what it started", async () => {
-  const { client, run, begin, reached, events } = await stage([], { silenceMs: 1000 });
+  const { client, run, begin, reached, events } = await stage("impatient");
   await begin("leave attached");
   const { text } = await client.next("text_delta");
   const pid = Number(text);
@@ -169,12 +176,7 @@ test("an agent that is silent for too long fails its turn and is killed with wha
   await reached("inactive");
   expect(isRunning(pid)).toBe(false);
   expect(await run("say back")).toMatchObject({ finalText: "back" });
-  events();
-});
-
-test("an agent that works without a word is not silent while it sends something", async () => {
-  const { run, events } = await stage([], { silenceMs: 1000 });
-  // None of this becomes an event before the end.
+  // An agent is not silent while it sends something, even if none of it becomes an event.
   expect(await run("fidget 2000")).toMatchObject({ type: "turn_complete" });
   events();
 });
@@ -197,24 +199,26 @@ test("an agent that floods is written down whole", async () => {
   expect(said.reduce((sum, length) => sum + length, 0)).toBe(bytes);
 });
 
-test.each([
-  ["rubbish", { type: "turn_complete", finalText: "still here" }],
-  ["endless", { type: "turn_error", code: "AGENT_FAILED" }],
-  ["mute", { type: "turn_error", code: "AGENT_FAILED", message: expect.stringContaining("closed its standard output.") }],
-  ["die", { type: "turn_error", code: "AGENT_FAILED", message: expect.stringContaining("was killed by SIGKILL.") }],
-  ["crash 0", { type: "turn_error", code: "AGENT_FAILED" }],
-  ["stumble", { type: "turn_error", code: "AGENT_FAILED" }],
-  ["write ../escape.txt x", { type: "turn_complete", finalText: '{"error":-32602}' }],
-  ['fail {"code":-32603,"message":"See /home/me/.secrets/key"}', { type: "turn_error", code: "AGENT_FAILED", message: "See [path]" }],
-])("an agent that does %s ends its turn once, and the next turn runs", async (deed, end) => {
+test("an agent that misbehaves ends its turn once, and the next turn runs", async () => {
   const { run, events } = await stage();
-  expect(await run(deed)).toMatchObject(end);
-  expect(await run("say fine")).toMatchObject({ type: "turn_complete", finalText: "fine" });
-  expect(events().filter(({ type }) => type === "file_changed")).toEqual([]);
+  for (const [deed, end] of [
+    ["rubbish", { type: "turn_complete", finalText: "still here" }],
+    ["endless", { type: "turn_error", code: "AGENT_FAILED" }],
+    ["mute", { type: "turn_error", code: "AGENT_FAILED", message: expect.stringContaining("closed its standard output.") }],
+    ["die", { type: "turn_error", code: "AGENT_FAILED", message: expect.stringContaining("was killed by SIGKILL.") }],
+    ["crash 0", { type: "turn_error", code: "AGENT_FAILED" }],
+    ["stumble", { type: "turn_error", code: "AGENT_FAILED" }],
+    ["write ../escape.txt x", { type: "turn_complete", finalText: '{"error":-32602}' }],
+    ['fail {"code":-32603,"message":"See /home/me/.secrets/key"}', { type: "turn_error", code: "AGENT_FAILED", message: "See [path]" }],
+  ] as const) {
+    expect(await run(deed), deed).toMatchObject(end);
+    expect(await run("say fine"), deed).toMatchObject({ type: "turn_complete", finalText: "fine" });
+    expect(events().filter(({ type }) => type === "file_changed")).toEqual([]);
+  }
 });
 
 test("an agent that cannot be started fails the turn, with a reason that names its program", async () => {
-  const { run, reached, events } = await stage([], { command: "/no/such/program" });
+  const { run, reached, events } = await stage("missing");
   expect(await run("say hello")).toMatchObject({
     type: "turn_error",
     code: "AGENT_UNAVAILABLE",
@@ -225,7 +229,7 @@ test("an agent that cannot be started fails the turn, with a reason that names i
 });
 
 test("stopping a turn whose agent is still being started leaves no process", async () => {
-  const { client, sessionId, begin, reached, events } = await stage(["--deaf"]);
+  const { client, sessionId, begin, reached, events } = await stage("deaf");
   const turnId = await begin("say hello");
   await reached("activating");
   await client.request({ type: "stop_turn", sessionId }, "ack");
@@ -243,17 +247,22 @@ test("an attachment that the agent takes in no other form is a file of the works
 });
 
 test("what a turn cost is what the session's cost rose by", async () => {
-  const { client, run, events } = await stage();
+  const { client, sessionId, run, events } = await stage();
   await run(`usage ${JSON.stringify({ used: 10, cost: 0.1, prompt: { totalTokens: 3, inputTokens: 2, outputTokens: 1 } })}`);
   const end = await run(`usage ${JSON.stringify({ used: 10, cost: 0.30000000000000004 })}`);
   expect(end).toMatchObject({ usage: { inputTokens: 10, outputTokens: 0, cost: { amount: "0.2", currency: "USD" } } });
   const { sessions } = await client.request({ type: "list_sessions" }, "session_list");
-  expect(sessions[0]?.usage).toEqual({ inputTokens: 12, outputTokens: 1, cost: { amount: "0.3", currency: "USD" } });
+  expect(sessions.find(({ id }) => id === sessionId)?.usage).toEqual({
+    inputTokens: 12,
+    outputTokens: 1,
+    cost: { amount: "0.3", currency: "USD" },
+  });
   events();
 });
 
 test.each(["shutdown", "deletion"])("%s in the middle of a turn leaves no process", async (how) => {
-  const { gateway, client, sessionId, begin } = await stage();
+  const gateway = how === "shutdown" ? await startTestGateway({ catalogue: new AgentCatalogue(AGENTS) }) : shared;
+  const { client, sessionId, begin } = await stage("tester", gateway);
   await begin("leave attached");
   const pid = Number((await client.next("text_delta")).text);
   await client.next("turn_complete");

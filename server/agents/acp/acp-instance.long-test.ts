@@ -2,6 +2,7 @@ import { readFile, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { NO_PROVISIONS } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
@@ -20,14 +21,11 @@ async function answerTo(agent: TestAgent, text: string): Promise<unknown> {
   return JSON.parse((await play(agent, text)).saidText);
 }
 
-test("an agent says and thinks, one turn after the other", async () => {
+test("an agent says and thinks, and all that it sent before the end of a turn is in that turn, in order", async () => {
   const agent = await startTestAgent();
   expect((await play(agent, "say one two")).recorded).toEqual([{ type: "text", text: "onetwo" }]);
   expect((await play(agent, "think it over")).recorded).toEqual([{ type: "thought", text: "it over" }]);
-});
 
-test("everything that an agent sent before it ended its turn is in the turn, in order", async () => {
-  const agent = await startTestAgent();
   const words = Array.from({ length: 2000 }, (_, index) => String(index));
   expect((await play(agent, `say ${words.join(" ")}`)).saidText).toBe(words.join(""));
 });
@@ -79,19 +77,21 @@ test("an agent reads what is in the workspace", async () => {
   expect(await answerTo(agent, `read ${JSON.stringify({ path: join(agent.workspace, "missing") })}`)).toEqual({ error: -32002 });
 });
 
-test.each([
-  ["goes up", () => "../escape.txt"],
-  ["is absolute", () => join(tmpdir(), "diminuendo-escape.txt")],
-  ["goes up within an absolute one", (root: string) => `${root}/../escape.txt`],
-  ["is below a link that leads out", (root: string) => `${root}/out/escape.txt`],
-])("a path that %s is an error for the agent, and nothing is written", async (_, pathIn) => {
+test("a path that leads out of the workspace is an error for the agent, and nothing is written", async () => {
   const agent = await startTestAgent();
   await symlink(join(agent.workspace, ".."), join(agent.workspace, "out"));
-  const output = await play(agent, `write ${pathIn(agent.workspace)} escaped`);
-  expect(JSON.parse(output.saidText)).toEqual({ error: -32602 });
-  expect(output.of("wrote")).toEqual([]);
-  await expect(readFile(join(agent.workspace, "../escape.txt"))).rejects.toMatchObject({ code: "ENOENT" });
-  await expect(readFile(join(tmpdir(), "diminuendo-escape.txt"))).rejects.toMatchObject({ code: "ENOENT" });
+  for (const [name, pathIn] of [
+    ["goes up", () => "../escape.txt"],
+    ["is absolute", () => join(tmpdir(), "diminuendo-escape.txt")],
+    ["goes up within an absolute one", (root: string) => `${root}/../escape.txt`],
+    ["is below a link that leads out", (root: string) => `${root}/out/escape.txt`],
+  ] as const) {
+    const output = await play(agent, `write ${pathIn(agent.workspace)} escaped`);
+    expect(JSON.parse(output.saidText), name).toEqual({ error: -32602 });
+    expect(output.of("wrote")).toEqual([]);
+    await expect(readFile(join(agent.workspace, "../escape.txt"))).rejects.toMatchObject({ code: "ENOENT" });
+    await expect(readFile(join(tmpdir(), "diminuendo-escape.txt"))).rejects.toMatchObject({ code: "ENOENT" });
+  }
 });
 
 test("a command runs in the workspace, streams, and ends before its tool call does", async () => {
@@ -111,17 +111,14 @@ test("a command runs in the workspace, streams, and ends before its tool call do
   expect(JSON.parse(saidText)).toMatchObject({ truncated: false, exitStatus: { exitCode: 4, signal: null } });
 });
 
-test("with arguments a command is a program, without them a command line", async () => {
+test("with arguments a command is a program, without them a command line; the agent gets as much output as it asks for", async () => {
   const agent = await startTestAgent();
   expect(await answerTo(agent, 'run {"command":"echo","args":["a | cat; $HOME"]}')).toMatchObject({ output: "a | cat; $HOME\n" });
   expect(await answerTo(agent, 'run {"command":"echo a | tr a b"}')).toMatchObject({ output: "b\n" });
   const program = join(agent.workspace, "my program");
   await writeFile(program, "#!/bin/sh\necho started\n", { mode: 0o755 });
   expect(await answerTo(agent, `run ${JSON.stringify({ command: program })}`)).toMatchObject({ output: "started\n" });
-});
 
-test("of a command's output the agent gets the end that it asked for", async () => {
-  const agent = await startTestAgent();
   expect(await answerTo(agent, 'run {"command":"printf 0123456789","outputByteLimit":4}')).toMatchObject({
     output: "6789",
     truncated: true,
@@ -131,7 +128,7 @@ test("of a command's output the agent gets the end that it asked for", async () 
 test("a command cannot run outside the workspace", async () => {
   const agent = await startTestAgent();
   const create = (cwd: string) => `request ${JSON.stringify({ method: "terminal/create", params: { command: "pwd", cwd } })}`;
-  expect(await answerTo(agent, create("/"))).toEqual({ error: -32602 });
+  expect(await answerTo(agent, create(await temporaryFolder()))).toEqual({ error: -32602 });
   expect(await answerTo(agent, create(`${agent.workspace}/..`))).toEqual({ error: -32602 });
   expect(await answerTo(agent, create(`${agent.workspace}/missing`))).toEqual({ error: -32602 });
 });
@@ -143,16 +140,18 @@ test("a terminal that was released is not there any more, and its command is kil
   expect(output.of("terminal.complete")).toHaveLength(1);
 });
 
-test.each([
-  ["an unknown method", "what/is/this", {}, -32601],
-  ["wrong parameters", "fs/read_text_file", { path: 5 }, -32602],
-  ["another session", "fs/read_text_file", { path: "/x", sessionId: "other" }, -32002],
-  ["an unknown terminal", "terminal/output", { terminalId: "other" }, -32002],
-  ["a page to be opened", "elicitation/create", { mode: "url", message: "Open", url: "https://a.example", elicitationId: "e" }, -32602],
-])("%s is an error for the agent, which lives on", async (_, method, params, code) => {
+test("an invalid request is an error for the agent, which lives on", async () => {
   const agent = await startTestAgent();
-  expect(await answerTo(agent, `request ${JSON.stringify({ method, params })}`)).toEqual({ error: code });
-  expect((await play(agent, "say fine")).saidText).toBe("fine");
+  for (const [name, method, params, code] of [
+    ["an unknown method", "what/is/this", {}, -32601],
+    ["wrong parameters", "fs/read_text_file", { path: 5 }, -32602],
+    ["another session", "fs/read_text_file", { path: "/x", sessionId: "other" }, -32002],
+    ["an unknown terminal", "terminal/output", { terminalId: "other" }, -32002],
+    ["a page to be opened", "elicitation/create", { mode: "url", message: "Open", url: "https://a.example", elicitationId: "e" }, -32602],
+  ] as const) {
+    expect(await answerTo(agent, `request ${JSON.stringify({ method, params })}`), name).toEqual({ error: code });
+    expect((await play(agent, "say fine")).saidText).toBe("fine");
+  }
 });
 
 test("lines that are no messages are noted, and the agent is heard all the same", async () => {
@@ -199,27 +198,31 @@ test("attachments reach the agent in the form that it takes", async () => {
   expect(JSON.parse(output.saidText)).toMatchObject([{ type: "text" }, { type: "image", mimeType: "image/png", data: "AAEC" }]);
 });
 
-test.each([
-  ["max_tokens", { kind: "complete", stopReason: "max_tokens" }],
-  ["max_turn_requests", { kind: "complete", stopReason: "max_turn_requests" }],
-  ["refusal", { kind: "complete", stopReason: "refusal" }],
-  ["cancelled", { kind: "cancelled" }],
-] as const)("the stop reason %s is the turn's", async (reason, outcome) => {
+test("the agent's stop reason is the turn's", async () => {
   const { instance } = await startTestAgent();
-  expect(await instance.prompt({ text: `reason ${reason}`, attachments: [] }, new RecordingOutput())).toEqual(outcome);
+  for (const [reason, outcome] of [
+    ["max_tokens", { kind: "complete", stopReason: "max_tokens" }],
+    ["max_turn_requests", { kind: "complete", stopReason: "max_turn_requests" }],
+    ["refusal", { kind: "complete", stopReason: "refusal" }],
+    ["cancelled", { kind: "cancelled" }],
+  ] as const) {
+    expect(await instance.prompt({ text: `reason ${reason}`, attachments: [] }, new RecordingOutput())).toEqual(outcome);
+  }
 });
 
-test.each([
-  [
-    "an error",
-    'fail {"code":-32603,"message":"Internal error","data":{"details":"The model is overloaded."}}',
-    "Internal error: The model is overloaded.",
-  ],
-  ["a demand to sign in", 'fail {"code":-32000,"message":"Authentication required"}', "The agent requires authentication."],
-  ["an unknown stop reason", "reason boredom", "The agent ended the turn without a valid stop reason."],
-])("%s fails the turn, and the agent takes the next one", async (_, text, message) => {
+test("an error or an unknown stop reason fails the turn, and the agent takes the next one", async () => {
   const agent = await startTestAgent();
-  const failed = agent.instance.prompt({ text, attachments: [] }, new RecordingOutput());
-  await expect(failed).rejects.toMatchObject({ failure: { message: expect.stringContaining(message) } });
-  expect((await play(agent, "say fine")).saidText).toBe("fine");
+  for (const [name, text, message] of [
+    [
+      "an error",
+      'fail {"code":-32603,"message":"Internal error","data":{"details":"The model is overloaded."}}',
+      "Internal error: The model is overloaded.",
+    ],
+    ["a demand to sign in", 'fail {"code":-32000,"message":"Authentication required"}', "The agent requires authentication."],
+    ["an unknown stop reason", "reason boredom", "The agent ended the turn without a valid stop reason."],
+  ] as const) {
+    const failed = agent.instance.prompt({ text, attachments: [] }, new RecordingOutput());
+    await expect(failed, name).rejects.toMatchObject({ failure: { message: expect.stringContaining(message) } });
+    expect((await play(agent, "say fine")).saidText).toBe("fine");
+  }
 });

@@ -71,13 +71,7 @@ test("what the client does not offer the gateway does", async () => {
   expect(host.asked).toEqual([]);
 });
 
-test.each([
-  ["goes up", "../secret.txt"],
-  ["is elsewhere", "/etc/passwd"],
-  ["goes by a link that leads out", "link"],
-  ["goes by a folder that is a link that leads out", "folder/secret.txt"],
-  ["goes by a link that leads to nothing", "dangling"],
-])("the client does not hear of a path that %s", async (_name, path) => {
+test("the client does not hear of a path that leads out of the workspace", async () => {
   const host = await testHost();
   const { run, inWorkspace, workspace } = await stage(host);
   const outside = join(workspace, "..");
@@ -85,11 +79,19 @@ test.each([
   await symlink(join(outside, "secret.txt"), inWorkspace("link"));
   await symlink(outside, inWorkspace("folder"));
   await symlink(join(outside, "nothing"), inWorkspace("dangling"));
-  const given = path.startsWith("/") ? path : `${workspace}/${path}`;
-  expect((await run(readOf(given))).said).toMatchObject({ error: -32602 });
-  expect((await run(`write ${given} x`)).said).toMatchObject({ error: -32602 });
-  expect(host.asked).toEqual([]);
-  expect(await readFile(join(outside, "secret.txt"), "utf8")).toBe("secret");
+  for (const [name, path] of [
+    ["goes up", "../secret.txt"],
+    ["is elsewhere", join(outside, "secret.txt")],
+    ["goes by a link that leads out", "link"],
+    ["goes by a folder that is a link that leads out", "folder/secret.txt"],
+    ["goes by a link that leads to nothing", "dangling"],
+  ] as const) {
+    const given = path.startsWith("/") ? path : `${workspace}/${path}`;
+    expect((await run(readOf(given))).said, name).toMatchObject({ error: -32602 });
+    expect((await run(`write ${given} x`)).said, name).toMatchObject({ error: -32602 });
+    expect(host.asked).toEqual([]);
+    expect(await readFile(join(outside, "secret.txt"), "utf8")).toBe("secret");
+  }
 });
 
 test("a turn without its own client reaches none, whoever ran the one before", async () => {

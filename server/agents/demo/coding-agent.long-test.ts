@@ -30,7 +30,7 @@ async function play(answers: RecordingOutput["answers"], text = "Write something
 const stepsOf = (output: RecordingOutput) =>
   output.recorded.map((entry) => ("toolName" in entry ? `${entry.type} ${entry.toolName}` : entry.type));
 
-test("it plays a whole turn for real", async () => {
+test("it plays a whole turn for real, advances its plan step by step, and shows its edit", async () => {
   const { output, program } = await play([ALLOW, named("Ada")]);
   expect(stepsOf(output)).toEqual([
     "thought",
@@ -68,16 +68,10 @@ test("it plays a whole turn for real", async () => {
   expect(output.of("terminal.complete")).toMatchObject([{ exitCode: 0 }]);
   expect(await program()).toContain('const name = "Ada";');
   expect(output.saidText).toContain("greets Ada");
-});
 
-test("the plan advances a step at a time to its end", async () => {
-  const { output } = await play([ALLOW, DISMISS]);
   const done = output.of("plan.updated").map(({ entries }) => entries.filter(({ status }) => status === "completed").length);
   expect(done).toEqual([0, 1, 2, 3, 4]);
-});
 
-test("its edit shows what was there and what is", async () => {
-  const { output, program } = await play([ALLOW, named("Ada")]);
   const [, edit] = output.of("tool_result").flatMap(({ content }) => content?.filter((block) => block.type === "diff") ?? []);
   expect(edit).toMatchObject({ path: "hello.mjs", newText: await program() });
   expect(edit?.oldText).toContain('"world"');
@@ -93,7 +87,7 @@ test.each([[REJECT], [DISMISS]])("a permission answered with %j skips the comman
 test.each([[DISMISS], [named("")], [named("  ")], [named(5)], [named(undefined)], [{ dismissed: false, answers: {} }]])(
   "a question answered with %j leaves the program as it is",
   async (answer) => {
-    const { output, program } = await play([ALLOW, answer]);
+    const { output, program } = await play([REJECT, answer]);
     expect(await program()).toContain('const name = "world";');
     expect(output.of("wrote")).toHaveLength(1);
     expect(output.saidText).toContain("greets world");

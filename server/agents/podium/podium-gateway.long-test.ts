@@ -58,8 +58,8 @@ async function remove(gateway: TestGateway, sessionId: string): Promise<void> {
   expect((await gateway.request("DELETE", `/api/v1/sessions/${sessionId}`)).status).toBe(204);
 }
 
-test("an agent on Podium answers, and is asked again with the conversation so far", async () => {
-  const { coordinator, client, sessionId } = await begin();
+test("an agent on Podium answers, is asked again with the conversation, and is replaced if it dies before a turn", async () => {
+  const { coordinator, client, sessionId, at } = await begin();
   const events = await turn(client, sessionId, "greet");
   expect(typesIn(events)).toEqual([
     "turn_started",
@@ -85,6 +85,17 @@ test("an agent on Podium answers, and is asked again with the conversation so fa
       ],
     },
   });
+
+  const { id } = coordinator.newest;
+  await writeFile(at("new.txt"), "new");
+  coordinator.onRequest = () => {
+    coordinator.onRequest = null;
+    coordinator.instances.clear();
+    coordinator.disconnect();
+  };
+  expect(textIn(await turn(client, sessionId, "greet"))).toBe("Hello there.");
+  expect(coordinator.newest.id).not.toBe(id);
+  expect([...coordinator.newest.files.keys()]).toEqual(["new.txt"]);
 });
 
 test("tools, plan, terminal and files of a turn are those of the session, and a second end of a turn does not end the next one", async () => {
@@ -173,7 +184,7 @@ test("an agent that ignores the end of its turn loses its instance, but not what
   expect(textIn(await turn(client, sessionId, "greet"))).toBe("Hello there.");
   expect(coordinator.newest.id).not.toBe(id);
   expect([...coordinator.newest.files.keys()]).toEqual(["partial.txt"]);
-  while (coordinator.instances.size > 1) await new Promise(setImmediate);
+  await expect.poll(() => coordinator.instances.size).toBeLessThanOrEqual(1);
 });
 
 test("a lost connection and an error of the agent end their turn only, and unknown messages none", async () => {
@@ -207,21 +218,6 @@ test("an instance outlives the gateway, and a dead one is replaced by one that k
   );
   expect([...coordinator.newest.files.keys()]).toEqual(["src/made.txt"]);
   expect(coordinator.newest.messages[0]?.content["messages"]).toHaveLength(4);
-});
-
-test("an instance that dies while it is prepared for a turn is replaced", async () => {
-  const { coordinator, client, sessionId, at } = await begin();
-  await turn(client, sessionId, "greet");
-  const { id } = coordinator.newest;
-  await writeFile(at("new.txt"), "new");
-  coordinator.onRequest = () => {
-    coordinator.onRequest = null;
-    coordinator.instances.clear();
-    coordinator.disconnect();
-  };
-  expect(textIn(await turn(client, sessionId, "greet"))).toBe("Hello there.");
-  expect(coordinator.newest.id).not.toBe(id);
-  expect([...coordinator.newest.files.keys()]).toEqual(["new.txt"]);
 });
 
 test("a short failure of Podium is bridged; a longer one, a wrong key and a missing agent are explained", async () => {
@@ -261,9 +257,7 @@ test("deleting a session deletes its instance: at once, when Podium is back, and
   const { coordinator, gateway, client } = first;
   await mkdir(join(gateway.dataDir, "podium"));
   await writeFile(join(gateway.dataDir, "podium", "damaged.json"), "{");
-  const until = async (count: number) => {
-    while (coordinator.instances.size !== count) await new Promise(setImmediate);
-  };
+  const until = (count: number) => expect.poll(() => coordinator.instances.size).toBe(count);
   const sessions = [first.sessionId, await client.createSession("remote"), await client.createSession("remote")] as const;
   for (const sessionId of sessions) {
     await client.join(sessionId);
@@ -291,7 +285,7 @@ test("credentials go to the instance as secrets, and a changed one starts anothe
     await client.request({ type: "archive_session", sessionId }, "session_archived");
     await client.request({ type: "unarchive_session", sessionId }, "session_unarchived");
   }
-  while (coordinator.instances.size > 1) await new Promise(setImmediate);
+  await expect.poll(() => coordinator.instances.size).toBeLessThanOrEqual(1);
 });
 
 test("a test of an agent leaves no instance behind", async () => {
@@ -299,7 +293,7 @@ test("a test of an agent leaves no instance behind", async () => {
   const response = await gateway.request("POST", "/api/v1/agents/remote/check");
   expect(await response.json()).toMatchObject({ ready: true });
   expect(coordinator.requests).toContain("POST /api/v1/instances");
-  while (coordinator.instances.size > 0) await new Promise(setImmediate);
+  await expect.poll(() => coordinator.instances.size).toBe(0);
 });
 
 test("an instance whose turn was cut off is replaced after its files were received, so that its late answer ends no other turn", async () => {
@@ -313,7 +307,7 @@ test("an instance whose turn was cut off is replaced after its files were receiv
   coordinator.newest.files.set("late.txt", Buffer.from("late"));
   expect(textIn(await turn(first.client, sessionId, "greet"))).toBe("Hello there.");
   expect(await readFile(at("late.txt"), "utf8")).toBe("late");
-  while (coordinator.instances.has(cutOff ?? "")) await new Promise(setImmediate);
+  await expect.poll(() => coordinator.instances.has(cutOff ?? "")).toBe(false);
   expect([...coordinator.newest.files.keys()].sort()).toEqual(["late.txt", "partial.txt"]);
 });
 

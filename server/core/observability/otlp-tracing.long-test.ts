@@ -4,11 +4,15 @@ import manifest from "../../../package.json" with { type: "json" };
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { type Answer, Collector } from "./testing/collector.ts";
 
 /** Status codes of OTLP spans. */
 const STATUS = { unset: 0, error: 2 } as const;
 const SERVER_KIND = 2;
+
+/** Sends spans without the usual delay of five seconds. */
+const AT_ONCE = { OTEL_BSP_SCHEDULE_DELAY: "50" };
 
 const hang: Answer = () => undefined;
 
@@ -31,15 +35,6 @@ async function runTurn(url: string): Promise<{ client: TestClient; sessionId: st
   const { turnId } = await client.runTurn(sessionId, "hello");
   return { client, sessionId, turnId };
 }
-
-test("spans are sent while the gateway runs, as OTLP says, under the name of the service", async () => {
-  const collector = await Collector.start();
-  const gateway = await start(`${collector.url}/`, { OTEL_SERVICE_NAME: "gateway-eu" });
-  await runTurn(gateway.url);
-  await collector.heard("/v1/traces");
-  expect(collector.at("/v1/traces")[0]).toMatchObject({ method: "POST", url: "/v1/traces", type: "application/json" });
-  expect(collector.spans[0]?.resource).toMatchObject({ "service.name": "gateway-eu", "service.version": manifest.version });
-});
 
 test("a message is a span with its type and its connection, and with its code when it was rejected", async () => {
   const collector = await Collector.start();
@@ -94,10 +89,13 @@ test("a turn is a span from its start to its end, with whose it is, and an error
   expect(turns[2]?.durationMs).toBeGreaterThan(lasted * 0.5);
 });
 
-test("a request is a span of its route that continues with the caller's trace", async () => {
+test("spans are sent as OTLP while the gateway runs; that of a request has its route and continues the caller's trace", async () => {
   const collector = await Collector.start();
-  const gateway = await start(collector.url);
+  const gateway = await start(`${collector.url}/`, { ...AT_ONCE, OTEL_SERVICE_NAME: "gateway-eu" });
   const { client, sessionId } = await runTurn(gateway.url);
+  await collector.heard("/v1/traces");
+  expect(collector.at("/v1/traces")[0]).toMatchObject({ method: "POST", url: "/v1/traces", type: "application/json" });
+  expect(collector.spans[0]?.resource).toMatchObject({ "service.name": "gateway-eu", "service.version": manifest.version });
   const caller = traceparent();
   const answer = await fetch(`${gateway.url}/api/v1/sessions/${sessionId}`, {
     headers: { traceparent: caller.header, "x-request-id": "request-1", authorization: "Bearer not-for-collectors" },
@@ -135,28 +133,22 @@ const NO_TRACEPARENT = [
   `00-${ID}-${SPAN}-01, 00-${ID}-${SPAN}-01`,
 ];
 
-test("a traceparent that is none begins a trace of its own and breaks nothing", async () => {
+test("a traceparent that is none begins a trace of its own, and what a caller does not record is not sent", async () => {
   const collector = await Collector.start();
   const gateway = await start(collector.url);
   for (const [index, header] of NO_TRACEPARENT.entries()) {
     const answer = await fetch(`${gateway.url}/api/v1/sessions`, { headers: { traceparent: header, "x-request-id": `request-${index}` } });
     expect(answer.status, header).toBe(200);
   }
+  const [recorded, unrecorded] = [traceparent("01"), traceparent("00")];
+  for (const { header } of [unrecorded, recorded]) await fetch(`${gateway.url}/api/v1/me`, { headers: { traceparent: header } });
   await gateway.end("SIGTERM");
+  expect(collector.named("GET /api/v1/me").map(({ traceId }) => traceId)).toEqual([recorded.traceId]);
   for (const [index, header] of NO_TRACEPARENT.entries()) {
     const [span] = collector.spans.filter(({ attributes }) => attributes["diminuendo.request_id"] === `request-${index}`);
     expect(span, header).toMatchObject({ parentSpanId: undefined, traceId: expect.stringMatching(/^(?!0+$|a+$)[0-9a-f]{32}$/) });
   }
-  expect(new Set(collector.spans.map(({ traceId }) => traceId)).size).toBe(NO_TRACEPARENT.length);
-});
-
-test("what a caller does not record is not sent", async () => {
-  const collector = await Collector.start();
-  const gateway = await start(collector.url);
-  const [recorded, unrecorded] = [traceparent("01"), traceparent("00")];
-  for (const { header } of [unrecorded, recorded]) await fetch(`${gateway.url}/api/v1/sessions`, { headers: { traceparent: header } });
-  await gateway.end("SIGTERM");
-  expect(collector.named("GET /api/v1/sessions").map(({ traceId }) => traceId)).toEqual([recorded.traceId]);
+  expect(new Set(collector.spans.map(({ traceId }) => traceId)).size).toBe(NO_TRACEPARENT.length + 1);
 });
 
 test.each<[string, Answer | null]>([
@@ -168,15 +160,14 @@ test.each<[string, Answer | null]>([
   const collector = await Collector.start(answer ?? undefined);
   const { url } = collector;
   if (answer === null) await collector.stop();
-  const gateway = await start(url);
+  const gateway = await start(url, answer === hang ? AT_ONCE : {});
   const { client, sessionId } = await runTurn(gateway.url);
   if (answer === hang) await collector.heard("/v1/traces");
   expect((await client.runTurn(sessionId, "again")).type).toBe("turn_complete");
   expect(await gateway.end("SIGTERM")).toBe(0);
   expect(gateway.output.join("\n")).not.toMatch(/"level":"(warn|error|fatal)"/);
   expect(gateway.errors).toBe("");
-  await gateway.restart();
-  const again = await TestClient.connect(gateway.url);
+  const again = await (await startTestGateway({ dataDir: gateway.dataDir })).connect();
   await again.join(sessionId, { afterSeq: 0 });
   expect(again.eventsOf(sessionId).slice(0, client.eventsOf(sessionId).length)).toEqual(client.eventsOf(sessionId));
 });

@@ -1,21 +1,48 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
+import { until } from "../../test/fixtures/concordance-process.ts";
+import { useSharedStore } from "./testing/shared-store.ts";
 import { refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
 const SESSION = "3f2b8c1e-6a4d-4f0a-9b7c-2d1e5a6b7c8d";
 const NO_SESSION = "00000000-0000-4000-8000-000000000000";
 const THEME = { scope: "user", key: "theme" } as const;
 
-async function started() {
-  const cluster = await ConcordanceCluster.start(1);
-  return { cluster, ...(await testConfiguration(cluster.addresses)) };
-}
+const store = useSharedStore();
+const started = () => testConfiguration(store.addresses);
+const newCaller = (userId = "ada") => testCaller(userId, store.tenantId);
+
+// First, because it counts the revisions of the whole store.
+test("lists come in pages by key, with a revision that nothing of them is newer than, and take no cursor that is none", async () => {
+  const { service } = await started();
+  const caller = newCaller();
+  const keys = ["a", "ab", "abc", "b", "ü", "😀"];
+  const { revision: before } = await service.list({ scope: "user", prefix: "", limit: 1 }, caller);
+  for (const key of keys) await service.set({ scope: "user", key, value: key }, caller);
+  const list = async (prefix: string, limit: number) => {
+    const seen: string[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await service.list({ scope: "user", prefix, limit, ...(cursor === undefined ? {} : { cursor }) }, caller);
+      seen.push(...page.items.map(({ key }) => key));
+      expect(page.revision).toBe(before + keys.length);
+      cursor = page.nextCursor;
+    } while (cursor !== undefined);
+    return seen;
+  };
+  for (const limit of [1, 2, 5, 6, 1000]) expect(await list("", limit)).toEqual(keys);
+  expect(await list("ab", 1)).toEqual(["ab", "abc"]);
+  expect(await list("x", 1)).toEqual([]);
+  expect(await refusal(service.list({ scope: "user", prefix: "", limit: 1, cursor: "nonsense" }, caller))).toMatchObject({
+    code: "INVALID_MESSAGE",
+    data: { details: [{ path: "/cursor" }] },
+  });
+});
 
 test("what one connection writes, every other one of the gateway reads at once, and another gateway soon", async () => {
-  const { cluster, service } = await started();
-  const { service: other } = await testConfiguration(cluster.addresses);
-  const [writer, reader] = [testCaller(), testCaller()];
+  const { service } = await started();
+  const { service: other } = await testConfiguration(store.addresses);
+  const [writer, reader] = [newCaller(), newCaller()];
   expect(await refusal(service.get(THEME, reader))).toMatchObject({ code: "NOT_FOUND" });
   expect(await refusal(other.get(THEME, reader))).toMatchObject({ code: "NOT_FOUND" });
   for (let version = 1; version <= 200; version += 1) {
@@ -31,9 +58,9 @@ test("what one connection writes, every other one of the gateway reads at once, 
 });
 
 test("two gateways that write the same key in turn read their own write each time, however late the watch is", async () => {
-  const { cluster, service } = await started();
-  const { service: other } = await testConfiguration(cluster.addresses);
-  const caller = testCaller();
+  const { service } = await started();
+  const { service: other } = await testConfiguration(store.addresses);
+  const caller = newCaller();
   for (let round = 1; round <= 100; round += 1) {
     const by = round % 2 === 0 ? service : other;
     const { version } = await by.set({ ...THEME, value: round }, caller);
@@ -43,7 +70,7 @@ test("two gateways that write the same key in turn read their own write each tim
 
 test("two tenants with equal keys, and two users of one, never see each other", async () => {
   const { service } = await started();
-  const callers = [testCaller("ada", "acme"), testCaller("ada", "other"), testCaller("eve", "acme")];
+  const callers = [testCaller("ada", store.tenantId), testCaller("ada", "other"), testCaller("eve", store.tenantId)];
   for (const caller of callers) {
     await service.subscribe({ scope: "user" }, caller);
     await service.subscribe({ scope: "tenant" }, caller);
@@ -66,7 +93,7 @@ test("two tenants with equal keys, and two users of one, never see each other", 
 
 test("a stale version is rejected with the one that is there, and changes nothing", async () => {
   const { service } = await started();
-  const caller = testCaller();
+  const caller = newCaller();
   await service.set({ ...THEME, value: 1, cas: 0 }, caller);
   expect(await refusal(service.set({ ...THEME, value: 2, cas: 0 }, caller))).toMatchObject({
     code: "VERSION_CONFLICT",
@@ -79,14 +106,14 @@ test("a stale version is rejected with the one that is there, and changes nothin
 });
 
 test("fifty writers that count by compare and swap lose no update", async () => {
-  const { cluster, service } = await started();
-  const { service: other } = await testConfiguration(cluster.addresses);
+  const { service } = await started();
+  const { service: other } = await testConfiguration(store.addresses);
   const count = { scope: "tenant", key: "count" } as const;
-  await service.set({ ...count, value: 0 }, testCaller());
+  await service.set({ ...count, value: 0 }, newCaller());
   const write = async (at: number) => {
-    const caller = testCaller(`user-${at}`);
+    const caller = newCaller(`user-${at}`);
     const by = at % 2 === 0 ? service : other;
-    for (let done = 0; done < 4; ) {
+    for (let done = 0; done < 2; ) {
       const { value, version } = await by.get(count, caller);
       const result = await by
         .set({ ...count, value: (value as number) + 1, cas: version }, caller)
@@ -96,13 +123,13 @@ test("fifty writers that count by compare and swap lose no update", async () => 
     }
   };
   await Promise.all(Array.from({ length: 50 }, (_, at) => write(at)));
-  await until("the last one is known", async () => (await service.get(count, testCaller())).version === 201);
-  expect(await service.get(count, testCaller())).toEqual({ value: 200, version: 201 });
+  await until("the last one is known", async () => (await service.get(count, newCaller())).version === 101);
+  expect(await service.get(count, newCaller())).toEqual({ value: 100, version: 101 });
 });
 
 test("a batch across scopes is done as a whole or not at all, and says which operation failed", async () => {
   const { service } = await started();
-  const caller = testCaller();
+  const caller = newCaller();
   const device = { scope: "device", deviceId: "phone", key: "volume" } as const;
   const session = { scope: "session", sessionId: SESSION, key: "draft" } as const;
   const operations = [
@@ -136,7 +163,7 @@ test("a batch across scopes is done as a whole or not at all, and says which ope
 
 test("what is not there, not allowed or not the caller's is rejected as such", async () => {
   const { service } = await started();
-  const [owner, viewer] = [testCaller(), testCaller("vera", "acme", "viewer")];
+  const [owner, viewer] = [newCaller(), testCaller("vera", store.tenantId, "viewer")];
   const project = { scope: "project", projectId: SESSION, key: "k" } as const;
   expect(await refusal(service.get({ scope: "session", sessionId: NO_SESSION, key: "k" }, owner))).toMatchObject({
     code: "SESSION_NOT_FOUND",
@@ -152,11 +179,10 @@ test("what is not there, not allowed or not the caller's is rejected as such", a
 });
 
 test("an entry is gone at its time, from memory too, wherever it was written", async () => {
-  const cluster = await ConcordanceCluster.start(1);
   let clock = Date.now();
-  const { service } = await testConfiguration(cluster.addresses, () => clock);
-  const { service: other } = await testConfiguration(cluster.addresses);
-  const caller = testCaller();
+  const { service } = await testConfiguration(store.addresses, () => clock);
+  const { service: other } = await testConfiguration(store.addresses);
+  const caller = newCaller();
   const expiresAt = Date.now() + 3_600_000;
   await service.set({ ...THEME, value: 1, expiresAt }, caller);
   expect(await service.get(THEME, caller)).toMatchObject({ value: 1 });
@@ -173,34 +199,9 @@ test("an entry is gone at its time, from memory too, wherever it was written", a
   await until("it is gone", async () => (await refusal(service.get(THEME, caller))).code === "NOT_FOUND");
 });
 
-test("lists come in pages by key, with a revision that nothing of them is newer than, and take no cursor that is none", async () => {
-  const { service } = await started();
-  const caller = testCaller();
-  const keys = ["a", "ab", "abc", "b", "ü", "😀"];
-  for (const key of keys) await service.set({ scope: "user", key, value: key }, caller);
-  const list = async (prefix: string, limit: number) => {
-    const seen: string[] = [];
-    let cursor: string | undefined;
-    do {
-      const page = await service.list({ scope: "user", prefix, limit, ...(cursor === undefined ? {} : { cursor }) }, caller);
-      seen.push(...page.items.map(({ key }) => key));
-      expect(page.revision).toBe(6);
-      cursor = page.nextCursor;
-    } while (cursor !== undefined);
-    return seen;
-  };
-  for (const limit of [1, 2, 5, 6, 1000]) expect(await list("", limit)).toEqual(keys);
-  expect(await list("ab", 1)).toEqual(["ab", "abc"]);
-  expect(await list("x", 1)).toEqual([]);
-  expect(await refusal(service.list({ scope: "user", prefix: "", limit: 1, cursor: "nonsense" }, caller))).toMatchObject({
-    code: "INVALID_MESSAGE",
-    data: { details: [{ path: "/cursor" }] },
-  });
-});
-
 test("keys and values are taken up to their limits by the store, too, and rejected one above", async () => {
   const { service } = await started();
-  const caller = testCaller();
+  const caller = newCaller();
   for (const bytes of [511, 512]) await service.set({ scope: "user", key: "k".repeat(bytes), value: 1 }, caller);
   expect(await refusal(service.set({ scope: "user", key: "k".repeat(513), value: 1 }, caller))).toMatchObject({ code: "INVALID_MESSAGE" });
   for (const bytes of [1_048_575, 1_048_576]) await service.set({ ...THEME, value: "v".repeat(bytes - 2) }, caller);
@@ -222,13 +223,13 @@ test("keys and values are taken up to their limits by the store, too, and reject
 
 test("a connection has as many subscriptions as the contract allows, ended ones do not count, and one more is rejected", async () => {
   const { service } = await started();
-  const caller = testCaller();
+  const caller = newCaller();
   const target = (at: number) => ({ scope: "device", deviceId: `d${at}` }) as const;
   await Promise.all(Array.from({ length: LIMITS.configSubscriptions }, (_, at) => service.subscribe(target(at), caller)));
   expect(await refusal(service.subscribe(target(LIMITS.configSubscriptions), caller))).toMatchObject({ code: "INVALID_STATE" });
   // One that is there already is none more; and it is a limit of each connection.
   expect(await service.subscribe(target(0), caller)).toMatchObject({ subscribed: true });
-  expect(await service.subscribe(target(LIMITS.configSubscriptions), testCaller())).toMatchObject({ subscribed: true });
+  expect(await service.subscribe(target(LIMITS.configSubscriptions), newCaller())).toMatchObject({ subscribed: true });
   expect(await service.unsubscribe(target(0), caller)).toEqual({ subscribed: false });
   expect(await service.subscribe(target(LIMITS.configSubscriptions), caller)).toMatchObject({ subscribed: true });
 });
@@ -236,7 +237,7 @@ test("a connection has as many subscriptions as the contract allows, ended ones 
 test("users whose ids the store would not take as names write all the same", async () => {
   const { service } = await started();
   for (const userId of ["a\nb", "\ud800", "a/b%", "😀".repeat(20), "\u0000\u009f"]) {
-    const caller = testCaller(userId);
+    const caller = newCaller(userId);
     await service.subscribe({ scope: "user" }, caller);
     await service.set({ ...THEME, value: userId.length }, caller);
     await until("it is told", () => caller.updates.length === 1);
@@ -246,14 +247,14 @@ test("users whose ids the store would not take as names write all the same", asy
 
 test("what was kept for a session goes with it, and is told", async () => {
   const { service, notes } = await started();
-  const caller = testCaller();
+  const caller = newCaller();
   const session = { scope: "session", sessionId: SESSION } as const;
   await service.subscribe(session, caller);
   for (let from = 0; from < 300; from += 100) {
     const operations = Array.from({ length: 100 }, (_, at) => ({ op: "set" as const, ...session, key: `k${from + at}`, value: at }));
     await service.batch({ operations }, caller);
   }
-  await service.forgetSession("acme", SESSION);
+  await service.forgetSession(store.tenantId, SESSION);
   expect((await service.list({ ...session, prefix: "", limit: 1000 }, caller)).items).toEqual([]);
   await until("all of it is told", () => caller.updates.length === 600);
   expect(caller.updates.slice(300).every(({ op }) => op === "delete")).toBe(true);

@@ -1,15 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
 import { concordanceAt } from "./concordance-connection.ts";
 import { NO_RECORDER, refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
+const sample = useSample();
 const THEME = { scope: "user", key: "theme" } as const;
 
 test("without the store, seen keys are read as stale, others and writes are rejected in time, and all continues when it is back", async () => {
-  const cluster = await ConcordanceCluster.start(3);
+  const cluster = await ConcordanceCluster.start(sample.size(1, 3));
   const { service } = await testConfiguration(cluster.addresses);
   const { service: other } = await testConfiguration(cluster.addresses);
   const caller = testCaller();
@@ -76,7 +78,7 @@ test("what was written elsewhere while the store was out of sight is not read as
   const caller = testCaller();
   await service.set({ ...THEME, value: 1 }, caller);
   await service.get(THEME, caller);
-  for (let round = 2; round <= 6; round += 1) {
+  for (let round = 2; round <= sample.size(3, 6); round += 1) {
     await watched.end("SIGKILL");
     await until(
       "it is written elsewhere",

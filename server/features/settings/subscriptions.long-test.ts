@@ -18,7 +18,8 @@ function inOrder(updates: TestCaller["updates"]): boolean {
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
-const CHANGES = useSample().size(2000, 10_000);
+const sample = useSample();
+const CHANGES = sample.size(2000, 10_000);
 
 test("100 subscribers of two gateways have each of thousands of changes once and in order, though the leader is killed in the middle", async () => {
   const cluster = await ConcordanceCluster.start(3);
@@ -43,11 +44,11 @@ test("100 subscribers of two gateways have each of thousands of changes once and
   }
   await isKilled;
   await until("everyone has everything", () => subscribers.every(({ updates }) => updates.length >= CHANGES));
+  const textOf = ({ updates }: TestCaller) => updates.map(({ key, version, revision }) => `${key} ${version} ${revision}`).join("\n");
+  const expected = textOf(seen);
   for (const caller of subscribers) {
     expect(caller.updates.length).toBe(CHANGES);
-    expect(caller.updates.map(({ key, version, revision }) => [key, version, revision])).toEqual(
-      seen.updates.map(({ key, version, revision }) => [key, version, revision]),
-    );
+    expect(textOf(caller)).toBe(expected);
   }
   expect(inOrder(seen.updates)).toBe(true);
   for (const at of upTo(BATCH)) expect(versionsOf(seen, `k${at}`)).toEqual(upTo(CHANGES / BATCH));
@@ -98,7 +99,7 @@ test("with `since`, what was missed comes first, and from the two ways together 
   await one.subscribe(USER, watcher);
   let isOver = false;
   const writing = (async () => {
-    for (let at = 0; !isOver || at < 500; at += 1) {
+    for (let at = 0; !isOver || at < sample.size(150, 500); at += 1) {
       const operations = upTo(3).map((part) => ({ op: "set" as const, ...USER, key: `k${part}`, value: at }));
       await (at % 2 === 0 ? one : two).batch({ operations }, watcher);
     }

@@ -4,7 +4,19 @@ import { mkdir, open, readdir, rename, rm, symlink, truncate, unlink, writeFile 
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Work } from "./testing/work.ts";
+
+const sample = useSample();
+
+/** Returns a folder outside of the workspace, with the file `secret`. */
+async function outsideFolder(): Promise<string> {
+  const folder = await temporaryFolder();
+  await writeFile(join(folder, "secret"), "secret");
+  return folder;
+}
 
 const sha256 = (bytes: Buffer | string) => createHash("sha256").update(bytes).digest("hex");
 
@@ -24,7 +36,7 @@ test("every file version can be read back unchanged, also after a restart", asyn
 });
 
 test("a file with unchanged content has no new version, even if it was rewritten", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.turn(() => work.write("file", "same"));
   expect(await work.turn(async () => undefined)).toEqual([]);
   expect(await work.turn(() => work.write("file", "same"))).toEqual([]);
@@ -38,7 +50,7 @@ test("a file with unchanged content has no new version, even if it was rewritten
 });
 
 test("only the content at the end of a turn is stored", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const changes = await work.turn(async () => {
     await work.write("file", "draft");
     await work.write("scratch", "x");
@@ -49,7 +61,7 @@ test("only the content at the end of a turn is stored", async () => {
 });
 
 test("a change of the same size immediately after a capture is detected", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const file = "file";
   await work.turn(async ({ output }) => {
     for (let count = 100; count < 130; count++) {
@@ -83,7 +95,7 @@ test("the iterations of a deleted file continue when it is created again, also a
 });
 
 test("replacing a file by a folder, or a folder by a file, is reported as changes of files", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.turn(() => Promise.all([work.write("a", "file"), work.write("b/inner", "file")]));
   const changes = await work.turn(async () => {
     await unlink(work.at("a"));
@@ -100,7 +112,7 @@ test("replacing a file by a folder, or a folder by a file, is reported as change
 });
 
 test("folders of tools are ignored, even if the agent writes to them through the gateway", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const passedOver = ["node_modules/a/index.js", ".git/HEAD", "deep/node_modules/b", ".venv/x", "__pycache__/x", ".cache/x"];
   const changes = await work.turn(async ({ output }) => {
     for (const path of [...passedOver, "node_modules.txt", ".gitignore", "src/a.js"]) {
@@ -113,7 +125,7 @@ test("folders of tools are ignored, even if the agent writes to them through the
 });
 
 test("folders excluded by .gitignore are ignored; excluded files and re-included folders are not", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.write(".gitignore", "/dist/\nbuild\n*.log\nvendor/*\n!vendor/own/\n");
   await work.write("packages/a/.gitignore", "!build\nout/\n");
   const passedOver = ["dist/x", "build/x", "deep/build/x", "packages/a/out/x", "vendor/other/x"];
@@ -126,25 +138,27 @@ test("folders excluded by .gitignore are ignored; excluded files and re-included
 });
 
 test("a turn can store thousands of file versions", async () => {
-  const work = await Work.begin();
-  const folders = Array.from({ length: 30 }, (_, folder) => Array.from({ length: 100 }, (_, file) => `many/${folder}/${file}.txt`));
+  const work = await Work.begin(useGateway);
+  const folders = Array.from({ length: sample.size(20, 30) }, (_, folder) =>
+    Array.from({ length: 100 }, (_, file) => `many/${folder}/${file}.txt`),
+  );
   const changes = await work.turn(async () => {
     for (const paths of folders) await Promise.all(paths.map((path) => work.write(path, path)));
   });
-  expect(changes).toHaveLength(3_000);
-  expect((await work.version("many/29/99.txt", 1)).toString()).toBe("many/29/99.txt");
+  expect(changes).toHaveLength(folders.flat().length);
+  expect((await work.version("many/19/99.txt", 1)).toString()).toBe("many/19/99.txt");
 });
 
 test("of a clone with thousands of files, only those that a turn changes are reported", async () => {
-  const work = await Work.begin();
-  for (let folder = 0; folder < 50; folder++) {
+  const work = await Work.begin(useGateway);
+  for (let folder = 0; folder < sample.size(20, 50); folder++) {
     await Promise.all(Array.from({ length: 100 }, (_, file) => work.write(`f${folder}/${file}`, `${folder} ${file}`)));
   }
   expect(await work.turn(() => work.write("f1/1", "new"))).toMatchObject([{ path: "f1/1", iteration: 2, change: "modified" }]);
 });
 
 test("files that cannot be stored are reported, and the others are stored", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const blobs = join(work.gateway.dataDir, "sessions", work.sessionId, "blobs");
   const lost = sha256("lost");
   await work.turn(() => work.write("first", "first"));
@@ -158,7 +172,7 @@ test("files that cannot be stored are reported, and the others are stored", asyn
 });
 
 test("a file written through a link is reported with the path of its target", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const changes = await work.turn(async ({ output }) => {
     await work.write("real/file", "x");
     await symlink("real", work.at("link"));
@@ -170,11 +184,12 @@ test("a file written through a link is reported with the path of its target", as
 });
 
 test("links, their targets and named pipes are not stored", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
+  const outside = await outsideFolder();
   const changes = await work.turn(async () => {
     await mkdir(work.at(""), { recursive: true });
-    await symlink("/etc/passwd", work.at("out"));
-    await symlink("/etc", work.at("folder"));
+    await symlink(join(outside, "secret"), work.at("out"));
+    await symlink(outside, work.at("folder"));
     await symlink("nothing", work.at("dangling"));
     await work.write("file", "x");
   });
@@ -182,19 +197,19 @@ test("links, their targets and named pipes are not stored", async () => {
 });
 
 test("if the agent replaces the workspace by a link, nothing is stored", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const changes = await work.turn(async () => {
     await rm(work.at(""), { recursive: true, force: true });
-    await symlink("/etc", work.at("").replace(/\/$/, ""));
+    await symlink(await outsideFolder(), work.at("").replace(/\/$/, ""));
   });
   expect(changes).toEqual([]);
-  for (const message of [{ type: "list_files" }, { type: "read_file", path: "passwd" }, { type: "file_history", path: "passwd" }]) {
+  for (const message of [{ type: "list_files" }, { type: "read_file", path: "secret" }, { type: "file_history", path: "secret" }]) {
     expect(await work.client.refusal({ ...message, sessionId: work.sessionId })).toBe("PATH_OUTSIDE_WORKSPACE");
   }
 });
 
 test("equal content is stored once, and no temporary files remain", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.turn(() => Promise.all(Array.from({ length: 10 }, (_, index) => work.write(`file-${index}`, "the same"))));
   const blobs = join(work.gateway.dataDir, "sessions", work.sessionId, "blobs");
   const files = (await readdir(blobs, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
@@ -202,7 +217,7 @@ test("equal content is stored once, and no temporary files remain", async () => 
 });
 
 test("a file of the maximum size is stored; of a larger one, only size and hash are recorded", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const sparse = async (path: string, bytes: number) => {
     await (await open(work.at(path), "w")).close();
     await truncate(work.at(path), bytes);
@@ -234,7 +249,7 @@ test.each([
   ["that is no text", Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff]), "base64"],
   ["of text", Buffer.from("grüße\n"), "utf8"],
 ])("a file %s is sent with the right encoding, in current and stored versions, over WebSocket and REST", async (_name, bytes, encoding) => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.turn(() => work.write("folder/a file", bytes));
   const { sessionId, client, gateway } = work;
   const contents = { path: "folder/a file", content: bytes.toString(encoding as BufferEncoding), encoding, size: bytes.length };
@@ -249,7 +264,7 @@ test.each([
 });
 
 test("listings have the latest iteration of each file", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.turn(() => Promise.all([work.write("a/file", "1"), work.write("ab/file", "1"), work.write("a%/file", "1")]));
   await work.turn(() => work.write("a/file", "2"));
   await work.write("a/unkept", "x");

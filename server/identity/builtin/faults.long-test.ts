@@ -4,11 +4,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { TOTP } from "otpauth";
 import { expect, onTestFinished, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { limitFiles, onLinux } from "../../test/fixtures/file-limit.ts";
 import { PASSWORD, type Person } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
 
-const KILLS = 2;
+const KILLS = useSample().size(1, 10, "KILLS");
 
 const account = (email: string) => ({ name: "Somebody", email, password: PASSWORD });
 

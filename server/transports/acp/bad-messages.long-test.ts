@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { scriptedSession } from "./testing/acp-gateway.ts";
 import { RawClient, type RawMessage } from "./testing/raw-client.ts";
 
@@ -31,14 +31,14 @@ test.each([
   ["a method that is no text", '{"jsonrpc":"2.0","method":5}', -32600, "INVALID_REQUEST"],
   ["an answer to nothing without an id", '{"jsonrpc":"2.0","result":{}}', -32600, "INVALID_REQUEST"],
 ])("%s is rejected with the id null, and the connection stays", async (_name, text, code, name) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.open(url);
   expect((await answerTo(client, text)).error).toMatchObject({ code, data: { code: name } });
   expect(await client.result("initialize", { protocolVersion: 1 })).toMatchObject({ protocolVersion: 1 });
 });
 
 test("a binary frame is no message, whatever stands in it", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.open(url);
   const text = '{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":1}}';
   expect((await answerTo(client, Buffer.from(text), true)).error).toMatchObject({ code: -32600 });
@@ -46,7 +46,7 @@ test("a binary frame is no message, whatever stands in it", async () => {
 });
 
 test("a flood of cancellations of sessions that are not open holds nobody up", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   for (let index = 0; index < 20_000; index++) {
     client.notify("session/cancel", { sessionId: `00000000-0000-4000-8000-${String(index).padStart(12, "0")}` });
@@ -61,14 +61,14 @@ test.each([
   ["parameters that are a text", '{"jsonrpc":"2.0","id":7,"method":"initialize","params":"no"}', -32600],
   ["no method", '{"jsonrpc":"2.0","id":7}', -32600],
 ])("%s are rejected with the id of the call", async (_name, text, code) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.open(url);
   client.send(text);
   expect(await client.next(({ id }) => id === 7)).toMatchObject({ error: { code } });
 });
 
 test("an id is repeated exactly: texts, integers, null", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   for (const id of ["a", "", "7", 0, -1, 9007199254740991, null, 'ä\u0000"\\']) {
     client.heard.length = 0;
@@ -98,21 +98,21 @@ test.each([
   ["session/list", {}],
   ["session/prompt", { sessionId: "x", prompt: [] }],
 ])("%s before initialize is rejected, and initialize is still taken", async (method, params) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.open(url);
   expect(await client.call(method, params)).toMatchObject({ error: { code: -32600, data: { code: "INVALID_REQUEST" } } });
   await client.result("initialize", { protocolVersion: 1 });
 });
 
 test("initializing a second time is rejected, and changes nothing", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   expect(await client.refusal("initialize", { protocolVersion: 1, clientCapabilities: { terminal: true } })).toBe("INVALID_REQUEST");
   await client.result("session/list");
 });
 
 test("whatever version is asked for, the one that is spoken is answered", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   for (const protocolVersion of [0, 1, 2, 65535]) {
     const client = await RawClient.open(url);
     expect(await client.result("initialize", { protocolVersion })).toMatchObject({ protocolVersion: 1 });
@@ -124,7 +124,7 @@ test.each([
   ["initialize", { protocolVersion: "1" }],
   ["initialize", { protocolVersion: 65536 }],
 ])("%s with %j is invalid", async (method, params) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.open(url);
   expect(await client.call(method, params)).toMatchObject({ error: { code: -32602, data: { code: "INVALID_MESSAGE" } } });
 });
@@ -151,7 +151,7 @@ test.each([
   ["authenticate", { methodId: "password" }, "/methodId"],
   ["authenticate", { methodId: "token" }, "/_meta/token"],
 ])("%s with %j names the field that is wrong", async (method, params, path) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const { error } = await client.call(method, params);
   expect(error).toMatchObject({ code: -32602, data: { code: "INVALID_MESSAGE" } });
@@ -159,7 +159,7 @@ test.each([
 });
 
 test("a folder of 4,096 characters is taken", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   await client.result("session/new", { ...SESSION, cwd: `/${"a".repeat(4095)}` });
 });
@@ -171,9 +171,9 @@ test.each([
   ["session/close", (sessionId: string) => ({ sessionId })],
   ["session/set_mode", (sessionId: string) => ({ sessionId, modeId: "ask" })],
 ])("%s of a session that is not there says so, whatever its id looks like", async (method, params) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
-  for (const sessionId of ["00000000-0000-4000-8000-000000000000", "nothing", "", "../../etc/passwd"]) {
+  for (const sessionId of ["00000000-0000-4000-8000-000000000000", "nothing", "", "../../outside"]) {
     expect(await client.call(method, params(sessionId))).toMatchObject({ error: { code: -32002, data: { code: "SESSION_NOT_FOUND" } } });
   }
 });
@@ -185,7 +185,7 @@ test.each([
   ["a text that is too long", [{ type: "text", text: "x".repeat(100_001) }]],
   ["an image that is no base64", [{ type: "image", mimeType: "image/png", data: "%%%" }]],
 ])("a prompt of %s is rejected, and no turn is run", async (_name, blocks) => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const { sessionId } = await client.result("session/new", SESSION);
   expect(await client.refusal("session/prompt", { sessionId, prompt: blocks })).toBe("INVALID_MESSAGE");
@@ -194,7 +194,7 @@ test.each([
 });
 
 test("a method that is not known is rejected by its name, with or without a leading underscore", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   for (const method of ["session/fork", "_vendor.example/thing", "", "constructor", "__proto__", "toString"]) {
     expect(await client.call(method)).toMatchObject({ error: { code: -32601, data: { code: "METHOD_NOT_FOUND", method } } });
@@ -202,7 +202,7 @@ test("a method that is not known is rejected by its name, with or without a lead
 });
 
 test("notifications are never answered, known or not, valid or not", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   for (const [method, params] of [
     ["session/cancel", { sessionId: "nothing" }],
@@ -220,13 +220,13 @@ test("notifications are never answered, known or not, valid or not", async () =>
 });
 
 test("session/cancel with an id is no request of the protocol", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   expect(await client.refusal("session/cancel", { sessionId: "nothing" })).toBe("METHOD_NOT_FOUND");
 });
 
 test("answers to what nobody asked change nothing", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   for (const id of [0, 1, 99, "x", null]) {
     client.send(JSON.stringify({ jsonrpc: "2.0", id, result: { outcome: { outcome: "selected", optionId: "y" } } }));
@@ -236,7 +236,7 @@ test("answers to what nobody asked change nothing", async () => {
 });
 
 test("a message of 16 MiB is taken, and one byte more ends the connection with 1009", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const head = '{"jsonrpc":"2.0","id":"big","method":"session/list","params":{"pad":"';
   const tail = '"}}';
@@ -248,7 +248,7 @@ test("a message of 16 MiB is taken, and one byte more ends the connection with 1
 });
 
 test("nesting as deep as is allowed is taken, and one level more is rejected", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const nested = (depth: number) =>
     `{"jsonrpc":"2.0","id":1,"method":"session/list","params":{"pad":${"[".repeat(depth - 2)}${"]".repeat(depth - 2)}}}`;
@@ -258,7 +258,7 @@ test("nesting as deep as is allowed is taken, and one level more is rejected", a
 });
 
 test("the calls that make agents work are limited, and others are not", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const { sessionId } = await client.result("session/new", SESSION);
   for (let index = 1; index < LIMITS.acpSessionCallsPerWindow; index++) {
@@ -271,7 +271,7 @@ test("the calls that make agents work are limited, and others are not", async ()
 });
 
 test("more calls at once than may wait are all answered, in good time", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const count = LIMITS.acpPendingCalls * 3;
   const answers = await Promise.all(Array.from({ length: count }, () => client.call("session/list")));
@@ -279,7 +279,7 @@ test("more calls at once than may wait are all answered, in good time", async ()
 });
 
 test("whatever bytes come, the gateway keeps answering", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const client = await RawClient.initialized(url);
   const anything = fc.oneof(
     fc.json().map((text) => text),

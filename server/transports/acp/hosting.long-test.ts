@@ -1,8 +1,11 @@
 import { realpath } from "node:fs/promises";
+import { join } from "node:path";
 import { type McpServer, methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { CWD, openSession, prompt } from "./testing/acp-gateway.ts";
 import { HostingEditor } from "./testing/hosting-editor.ts";
@@ -41,9 +44,10 @@ test("what the agent writes is written in the editor and in the session's worksp
 
 test("a path outside of the workspace never reaches the editor", async () => {
   const host = new HostingEditor();
-  host.files.set("/etc/passwd", "the editor's own");
+  const outside = join(await temporaryFolder(), "secret");
+  host.files.set(outside, "the editor's own");
   const { editor, sessionId } = await stage(host.options);
-  await prompt(editor, sessionId, `read ${JSON.stringify({ path: "/etc/passwd" })}`);
+  await prompt(editor, sessionId, `read ${JSON.stringify({ path: outside })}`);
   expect(host.asked).toEqual([]);
   expect(editor.said(sessionId)).not.toContain("the editor's own");
 });
@@ -139,7 +143,7 @@ test("MCP servers of the client reach the agent", async () => {
 });
 
 test("modes and options of the agent reach the client, and what the client sets reaches the agent and everyone", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const editor = await OfficialClient.connect(gateway.url, { capabilities: { session: { configOptions: { boolean: {} } } } });
   const opened = await editor.agent.request(methods.agent.session.new, { cwd: CWD, mcpServers: [], _meta: { agentType: "coding-agent" } });
   const { sessionId, modes, configOptions } = opened;
@@ -159,7 +163,7 @@ test("modes and options of the agent reach the client, and what the client sets 
 });
 
 test("a mode, an option or a value that the agent does not know is rejected by its field, and changes nothing", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const editor = await OfficialClient.connect(gateway.url);
   const sessionId = await openSession(editor, "coding-agent");
   const { setMode, setConfigOption } = methods.agent.session;
@@ -176,7 +180,7 @@ test("a mode, an option or a value that the agent does not know is rejected by i
 });
 
 test("the commands of an agent are told once the client knows the session", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const editor = await OfficialClient.connect(gateway.url);
   const sessionId = await openSession(editor, "coding-agent");
   const { availableCommands } = await editor.update(sessionId, "available_commands_update");

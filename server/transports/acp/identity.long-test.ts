@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import type { Claims } from "../../core/request/membership.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { RawClient } from "./testing/raw-client.ts";
 
@@ -10,7 +11,7 @@ const PROMPT = [{ type: "text", text: "hi" }];
 const OWNER = "acme~ada";
 
 test("a token at the upgrade authenticates, as a header and as a subprotocol, and then no method is offered", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   for (const options of [{ token: OWNER }, { protocols: ["diminuendo.v1", `bearer.${OWNER}`] }]) {
     const client = await RawClient.open(url, options);
     expect(await client.result("initialize", { protocolVersion: 1 })).toMatchObject({ authMethods: [] });
@@ -19,7 +20,7 @@ test("a token at the upgrade authenticates, as a header and as a subprotocol, an
 });
 
 test("without a token everything but initialize and authenticate asks for one, and authenticate brings it", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const client = await RawClient.open(url);
   expect(await client.result("initialize", { protocolVersion: 1 })).toMatchObject({ authMethods: [{ id: "token" }] });
   for (const method of ["session/new", "session/list", "logout", "config/get"]) {
@@ -41,7 +42,7 @@ test("a token that is not valid is rejected, and a valid one is taken afterwards
 });
 
 test("a connection never becomes someone else's, but by logging out", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const client = await RawClient.initialized(url, { token: OWNER });
   expect(await client.refusal("authenticate", { methodId: "token", _meta: { token: "other~eve" } })).toBe("INVALID_STATE");
   const { sessionId } = await client.result("session/new", SESSION);
@@ -53,7 +54,7 @@ test("a connection never becomes someone else's, but by logging out", async () =
 });
 
 test("who logs in after someone else hears of their own changes, and of none of the other's", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const client = await RawClient.initialized(url, { token: OWNER });
   await client.result("config/subscribe", { scope: "user" });
   await client.result("logout");
@@ -67,7 +68,7 @@ test("who logs in after someone else hears of their own changes, and of none of 
 });
 
 test("over /acp no parameter names another user or tenant, and keys are held to their limits", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const client = await RawClient.initialized(url, { token: OWNER });
   for (const params of [
     { scope: "user", userId: "eve", key: "k" },
@@ -98,7 +99,7 @@ test("logging out is offered where there are tokens, and unknown in dev mode", a
 });
 
 test("deleting is offered to those who may, and refused to others", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const owner = await RawClient.open(url, { token: OWNER });
   const { agentCapabilities } = await owner.result("initialize", { protocolVersion: 1 });
   expect(agentCapabilities).toMatchObject({ sessionCapabilities: { delete: {} } });
@@ -111,14 +112,14 @@ test("deleting is offered to those who may, and refused to others", async () => 
 });
 
 test("what deleting comes to is not promised before it is known who asks", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const { agentCapabilities } = await (await RawClient.open(url)).result("initialize", { protocolVersion: 1 });
   expect((agentCapabilities as { sessionCapabilities: object }).sessionCapabilities).not.toHaveProperty("delete");
 });
 
 test("a viewer starts no agent and hands none anything, whatever they load", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const watcher = await gateway.connect(OWNER);
   const sessionId = await watcher.createSession("scripted");
   await watcher.request({ type: "manage_members", action: "add", userId: "vic", role: "viewer" }, "member_list");
@@ -135,7 +136,7 @@ test("a viewer starts no agent and hands none anything, whatever they load", asy
 
 test("opening a session without servers leaves those that another client has given", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const first = await RawClient.initialized(gateway.url);
   const mcpServers = [{ name: "docs", command: "/bin/true", args: [], env: [] }];
   const { sessionId } = await first.result("session/new", { cwd: "/x", mcpServers, _meta: { agentType: "scripted" } });
@@ -150,7 +151,7 @@ test("opening a session without servers leaves those that another client has giv
 
 test("who was demoted while a permission was open does not give it", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const owner = await gateway.connect(OWNER);
   const member = await RawClient.initialized(gateway.url, { token: "acme~bob" });
   const { sessionId } = await member.result("session/new", { cwd: "/x", mcpServers: [], _meta: { agentType: "scripted" } });
@@ -170,7 +171,7 @@ test("who was demoted while a permission was open does not give it", async () =>
 });
 
 test("a viewer reads, and neither creates nor prompts nor answers", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await RawClient.initialized(gateway.url, { token: OWNER });
   const { sessionId } = await owner.result("session/new", { cwd: "/somewhere", mcpServers: [], _meta: { agentType: "coding-agent" } });
   const admin = await gateway.connect(OWNER);
@@ -194,7 +195,7 @@ test("a viewer reads, and neither creates nor prompts nor answers", async () => 
 });
 
 test("a session of another tenant is not there, in the same words as one that never was", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const ours = await RawClient.initialized(url, { token: OWNER });
   const { sessionId } = await ours.result("session/new", SESSION);
   const theirs = await RawClient.initialized(url, { token: "other~eve" });
@@ -213,7 +214,7 @@ test("a session of another tenant is not there, in the same words as one that ne
 });
 
 test("what another tenant's editor has open is not told of renamed sessions", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ours = await RawClient.initialized(gateway.url, { token: OWNER });
   const { sessionId } = await ours.result("session/new", SESSION);
   const theirs = await RawClient.initialized(gateway.url, { token: "other~eve" });
@@ -225,7 +226,7 @@ test("what another tenant's editor has open is not told of renamed sessions", as
 });
 
 test("who is removed from a tenant loses the connection, with a code that says not to reconnect", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const admin = await gateway.connect(OWNER);
   const member = await RawClient.initialized(gateway.url, { token: "acme~bob" });
   await admin.request({ type: "manage_members", action: "remove", userId: "bob" }, "member_list");

@@ -1,5 +1,6 @@
 import { type AnyMessage, methods, type SessionUpdate } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { CWD, openSession, prompt, refusal, scriptedSession } from "./testing/acp-gateway.ts";
 import { OfficialClient } from "./testing/official-client.ts";
@@ -43,7 +44,7 @@ test("a session that is loaded after a restart is told as it was told live, and 
 });
 
 test("the whole replay comes before the answer to session/load", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first, "echo");
   for (const text of ["one", "two", "three"]) await prompt(first, sessionId, text);
@@ -55,7 +56,7 @@ test("the whole replay comes before the answer to session/load", async () => {
 });
 
 test("a session is loaded by another folder's client with paths below that folder", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first);
   await prompt(first, sessionId, "Write me a program");
@@ -69,7 +70,7 @@ test("a session is loaded by another folder's client with paths below that folde
 });
 
 test("a session that is resumed is not replayed, and continues", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first, "echo");
   await prompt(first, sessionId, "before");
@@ -81,7 +82,7 @@ test("a session that is resumed is not replayed, and continues", async () => {
 });
 
 test("a session that is resumed from a cursor is told exactly what came after it", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first, "echo");
   await prompt(first, sessionId, "before");
@@ -94,7 +95,7 @@ test("a session that is resumed from a cursor is told exactly what came after it
 });
 
 test("a cursor of another log is answered with everything", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first, "echo");
   await prompt(first, sessionId, "before");
@@ -154,7 +155,7 @@ test("a lost connection cancels nothing: the turn is waiting for its client", as
 });
 
 test("sessions are listed by page, by folder, and not when they are archived", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const editor = await OfficialClient.connect(gateway.url);
   const created: string[] = [];
   for (let index = 0; index < 55; index++) created.push(await openSession(editor, "echo"));
@@ -176,7 +177,7 @@ test("sessions are listed by page, by folder, and not when they are archived", a
 });
 
 test("a session that was made elsewhere is listed with a folder all the same, and can be loaded", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const watcher = await gateway.connect();
   const sessionId = await watcher.createSession("echo");
   const editor = await OfficialClient.connect(gateway.url);
@@ -200,7 +201,7 @@ test("a deleted session is gone from the list, its prompt ends, and deleting it 
 });
 
 test("an archived session can be read, and not prompted", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const first = await OfficialClient.connect(gateway.url);
   const sessionId = await openSession(first, "echo");
   await prompt(first, sessionId, "before");
@@ -225,7 +226,7 @@ test("a permission that is still open when a session is loaded is asked again", 
 });
 
 test("a permission that was settled long ago is not asked again when its session is loaded", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first);
   await prompt(first, sessionId, "Write me a program");

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Automation, MessagePage, RecordedRun } from "../../../../generated/gateway/types.ts";
+import { useSample } from "../../../../scripts/test/sample.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 
@@ -12,7 +13,7 @@ const STEPS = [
   { type: "agent", name: "e", prompt: "{{steps.d.result}}E" },
 ] as const;
 /** Times after which the gateway is killed, in ms. The steps begin and end within them. */
-const KILLS = [50, 200, 400];
+const KILLS = useSample().oneIn(3, [50, 200, 400]);
 
 test("a workflow whose gateway is killed again and again ends as if it was not, and no step has two answers", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { LOG_LEVEL: "fatal" } });

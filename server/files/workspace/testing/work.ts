@@ -20,9 +20,10 @@ export class Work {
     this.sessionId = sessionId;
   }
 
-  static async begin(): Promise<Work> {
+  /** @param start `useGateway` is faster, but its gateway cannot restart */
+  static async begin(start = startTestGateway): Promise<Work> {
     const agents = new ScriptedAgents();
-    const gateway = await startTestGateway({ catalogue: agents.catalogue });
+    const gateway = await start({ catalogue: agents.catalogue });
     const client = await gateway.connect();
     const sessionId = await client.createSession("scripted");
     await client.join(sessionId);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { CWD } from "../testing/acp-gateway.ts";
 import { answerTo, HttpClient, INITIALIZE, rpc, updateOf } from "./testing/http-client.ts";
@@ -27,7 +28,7 @@ const prompt = (text: string, id: unknown = 2) => ({ id, method: "session/prompt
 
 describe("opening a connection", () => {
   test("initialize is answered right away, with the connection's name", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const response = await new HttpClient(gateway).fetch("POST", { body: rpc(INITIALIZE) });
     expect(response.status).toBe(200);
     expect(response.headers.get("content-type")).toMatch(/^application\/json/);
@@ -36,14 +37,14 @@ describe("opening a connection", () => {
   });
 
   test("initialize with parameters that are not right is answered with the protocol's own error", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const response = await new HttpClient(gateway).fetch("POST", { body: rpc({ id: "x", method: "initialize", params: {} }) });
     expect(response.status).toBe(200);
     expect(await response.json()).toMatchObject({ id: "x", error: { code: -32602 } });
   });
 
   test("initialize on a connection, with the id null, or as a notification opens nothing", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     expect(await problem(await client.send(INITIALIZE))).toMatchObject({ status: 400, path: "/headers/acp-connection-id" });
     const bare = new HttpClient(gateway);
@@ -53,7 +54,7 @@ describe("opening a connection", () => {
   });
 
   test("each connection has a name of its own", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const [one, two] = [await HttpClient.open(gateway), await HttpClient.open(gateway)];
     expect(one.connectionId).not.toBe(two.connectionId);
   });
@@ -61,7 +62,7 @@ describe("opening a connection", () => {
 
 describe("messages", () => {
   test("a call is taken with 202 and no body, and answered on the connection's stream", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     const stream = await client.stream();
     const response = await client.send({ id: "list", method: "session/list", params: {} });
@@ -70,7 +71,7 @@ describe("messages", () => {
   });
 
   test("what is answered before the stream is opened waits for it", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     await client.send({ id: 1, method: "session/list", params: {} });
     await client.send({ id: 2, method: "no/such", params: {} });
@@ -80,7 +81,7 @@ describe("messages", () => {
   });
 
   test("a turn comes on the session's stream where that is read, all of it before the answer", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     const main = await client.stream();
     const sessionId = await openSession(client, main);
@@ -94,7 +95,7 @@ describe("messages", () => {
   });
 
   test("without a stream of the session its turn comes on the connection's", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     const main = await client.stream();
     const sessionId = await openSession(client, main);
@@ -105,7 +106,7 @@ describe("messages", () => {
 
   test("when the reader of a session's stream goes, what comes after that comes on the connection's", async () => {
     const agents = new ScriptedAgents();
-    const gateway = await startTestGateway({ catalogue: agents.catalogue });
+    const gateway = await useGateway({ catalogue: agents.catalogue });
     const client = await HttpClient.open(gateway);
     const main = await client.stream();
     const sessionId = await openSession(client, main, "scripted");
@@ -128,7 +129,7 @@ describe("messages", () => {
 
   test("a request of the gateway is answered by a POST", async () => {
     const agents = new ScriptedAgents();
-    const gateway = await startTestGateway({ catalogue: agents.catalogue });
+    const gateway = await useGateway({ catalogue: agents.catalogue });
     const client = await HttpClient.open(gateway);
     const main = await client.stream();
     const sessionId = await openSession(client, main, "scripted");
@@ -147,7 +148,7 @@ describe("messages", () => {
   });
 
   test("a message of the largest size is taken, and one byte more is 413", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     const headers = { "acp-connection-id": client.connectionId };
     const message = Buffer.from(rpc({ method: "_padding" }));
@@ -282,7 +283,7 @@ describe("whose connection it is", () => {
   const wrong = { status: 404, code: "NOT_FOUND" };
 
   test("a connection is there for its user only, by every method, and others cannot tell it from none", async () => {
-    const gateway = await startTestGateway({ withTokens: true });
+    const gateway = await useGateway({ withTokens: true });
     const ada = await HttpClient.open(gateway, "acme~ada");
     for (const token of ["acme~bob", "other~ada"]) {
       const other = new HttpClient(gateway, token);
@@ -295,7 +296,7 @@ describe("whose connection it is", () => {
   });
 
   test("a connection that was opened with a token is not there without one", async () => {
-    const gateway = await startTestGateway({ withTokens: true });
+    const gateway = await useGateway({ withTokens: true });
     const ada = await HttpClient.open(gateway, "acme~ada");
     const nobody = new HttpClient(gateway);
     nobody.connectionId = ada.connectionId;
@@ -310,7 +311,7 @@ describe("whose connection it is", () => {
   });
 
   test("without a token a connection can be opened, and authenticated later; then others' tokens do not fit", async () => {
-    const gateway = await startTestGateway({ withTokens: true });
+    const gateway = await useGateway({ withTokens: true });
     const client = await HttpClient.open(gateway);
     const stream = await client.stream();
     await client.send({ id: 1, method: "session/list", params: {} });
@@ -341,7 +342,7 @@ describe("whose connection it is", () => {
 
 describe("the end of a connection", () => {
   test("DELETE ends it: its streams are over, and it is not there any more", async () => {
-    const gateway = await startTestGateway();
+    const gateway = await useGateway();
     const client = await HttpClient.open(gateway);
     const streams = [await client.stream(), await client.stream(UNKNOWN)];
     const response = await client.end();
@@ -353,7 +354,7 @@ describe("the end of a connection", () => {
 
   test("a turn continues without the connection that ran it", async () => {
     const agents = new ScriptedAgents();
-    const gateway = await startTestGateway({ catalogue: agents.catalogue });
+    const gateway = await useGateway({ catalogue: agents.catalogue });
     const client = await HttpClient.open(gateway);
     const stream = await client.stream();
     const sessionId = await openSession(client, stream, "scripted");
@@ -371,7 +372,7 @@ describe("the end of a connection", () => {
 
   test("a client that reads nothing is left behind once too much waits for it, and its turn continues", async () => {
     const agents = new ScriptedAgents();
-    const gateway = await startTestGateway({ catalogue: agents.catalogue });
+    const gateway = await useGateway({ catalogue: agents.catalogue });
     const client = await HttpClient.open(gateway);
     const stream = await client.stream();
     const sessionId = await openSession(client, stream, "scripted");

@@ -1,4 +1,5 @@
 import { realpath } from "node:fs/promises";
+import { join } from "node:path";
 import { methods } from "@agentclientprotocol/sdk";
 import { createHttpStream } from "@agentclientprotocol/sdk/experimental/http-client";
 import { expect, test } from "vitest";
@@ -7,6 +8,7 @@ import { testAgentEntry } from "../../../agents/acp/testing/start-test-agent.ts"
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { CWD, openSession, prompt } from "../testing/acp-gateway.ts";
@@ -21,7 +23,7 @@ function connect(url: string, options: OfficialClientOptions = {}): Promise<Offi
 }
 
 test("the official client runs whole turns, with a permission and a form", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const editor = await connect(url, {
     capabilities: { elicitation: { form: {} } },
     elicitation: () => ({ action: "accept", content: { name: "Ada" } }),
@@ -34,7 +36,7 @@ test("the official client runs whole turns, with a permission and a form", async
 });
 
 test("the official client loads what another one ran: all of it before the answer", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const first = await connect(url, { token: "acme~ada" });
   const sessionId = await openSession(first, "echo");
   for (const text of ["one", "two", "three"]) await prompt(first, sessionId, text);
@@ -47,7 +49,7 @@ test("the official client loads what another one ran: all of it before the answe
 
 test("the official client cancels a turn", async () => {
   const agents = new ScriptedAgents();
-  const { url } = await startTestGateway({ catalogue: agents.catalogue });
+  const { url } = await useGateway({ catalogue: agents.catalogue });
   const editor = await connect(url);
   const sessionId = await openSession(editor, "scripted");
   const answer = prompt(editor, sessionId, "Work");
@@ -80,12 +82,13 @@ async function hosting(
 test("files of a turn are read and written in the official client's folder, and nowhere else", async () => {
   const host = new HostingEditor();
   host.files.set(`${CWD}/draft.md`, "not saved yet");
-  host.files.set("/etc/passwd", "the editor's own");
+  const outside = join(await temporaryFolder(), "secret");
+  host.files.set(outside, "the editor's own");
   const { gateway, editor, sessionId, workspace } = await hosting(host);
   await prompt(editor, sessionId, `read ${JSON.stringify({ path: `${workspace}/draft.md` })}`);
   const write = { method: "fs/write_text_file", params: { path: `${workspace}/notes.md`, content: "remember" } };
   await prompt(editor, sessionId, `request ${JSON.stringify(write)}`);
-  await prompt(editor, sessionId, `read ${JSON.stringify({ path: "/etc/passwd" })}`);
+  await prompt(editor, sessionId, `read ${JSON.stringify({ path: outside })}`);
   expect(host.asked).toEqual([`read ${CWD}/draft.md`, `write ${CWD}/notes.md`]);
   expect(host.files.get(`${CWD}/notes.md`)).toBe("remember");
   expect(editor.said(sessionId)).toContain("not saved yet");
@@ -150,7 +153,7 @@ test("a session is loaded by the official client after its gateway was killed an
 
 test("a log of many times the bytes that may wait is loaded whole", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const gateway = await useGateway({ catalogue: agents.catalogue });
   const { url } = gateway;
   const first = await connect(url);
   const sessionId = await openSession(first, "scripted");
