@@ -14,6 +14,7 @@ if (first === undefined || first.startsWith("-")) {
 } else {
   // Cache compiled code between starts. Applies to all modules imported after this call.
   enableCompileCache();
-  const { run } = await import("./command/run.ts");
+  const { bundled } = await import("./startup/bundle.js");
+  const { run }: typeof import("./command/run.ts") = await import(bundled("run") ?? "./command/run.ts");
   process.exitCode = await run(first, rest);
 }

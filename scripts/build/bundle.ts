@@ -8,20 +8,21 @@ import { nameCompiledFiles } from "./compile.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const THREADS = "concordance/**/*.worker.ts";
+const PROGRAMS = ["concordance/process.ts", "concordance/command/run.ts", "concordance/threads/entry.js"];
 const TESTING = ["**/testing"];
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
 
 /**
- * Combines the modules of a Concordance node, including packages, into a few files: one for the process and one for each thread,
- * and others that they share.
+ * Combines the modules of a Concordance node, including packages, into a few files: one for the process, one for the commands, one
+ * for each thread, and others that they share.
  *
  * @param folder output, two levels below the repository, because the modules find other files relative to their own
  */
 export async function bundleConcordance(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true });
-  const modules = ["concordance/process.ts", "concordance/threads/entry.js", ...globSync(THREADS, { cwd: ROOT, exclude: TESTING })];
+  const modules = [...PROGRAMS, ...globSync(THREADS, { cwd: ROOT, exclude: TESTING })];
   const bundle = await rolldown({
     input: Object.fromEntries(modules.map((path) => [basename(path).replace(/\.[jt]s$/, ""), join(ROOT, path)])),
     platform: "node",
