@@ -30,6 +30,7 @@ test("under crashes, suspensions, partitions, full disks and wrong clocks, no ac
     clients: 8,
     watchers: 6,
     faults: FAULTS,
+    thinkMs: sample.size(40, 3),
   });
   const problems = report.results.flatMap(({ claim, problems }) => problems.map((problem) => `${claim}: ${problem}`));
   expect(problems, describe(report)).toEqual([]);

@@ -35,6 +35,8 @@ export interface ChaosOptions {
   readonly clients: number;
   readonly watchers: number;
   readonly faults: readonly FaultName[];
+  /** Maximum pause of a client between two operations, in ms. The default keeps the processors busy. */
+  readonly thinkMs?: number;
 }
 
 /** Time for which clients continue after the last fault, in ms. */
@@ -84,13 +86,13 @@ class Run {
   readonly #over = new AbortController();
 
   constructor(options: ChaosOptions, cluster: ChaosCluster) {
-    const { seed, faults } = options;
+    const { seed, faults, thinkMs = 3 } = options;
     this.#options = options;
     this.#cluster = cluster;
     this.#history = new History(options.history);
     const random = new Random(seed);
     const own = () => new Random(random.below(2 ** 31));
-    this.#clients = Array.from({ length: options.clients }, (_, at) => new Client(cluster, this.#history, own(), habitsOf(at)));
+    this.#clients = Array.from({ length: options.clients }, (_, at) => new Client(cluster, this.#history, own(), habitsOf(at, thinkMs)));
     const onChange = (change: Change) => this.#changed(change);
     this.#watchers = new Watchers({ count: options.watchers, nodes: cluster.nodes, random: own(), onChange });
     this.#context = new FaultContext(cluster, own(), this.#faultsOver.signal);
@@ -240,8 +242,8 @@ class Run {
 }
 
 /** Varies timeouts, whether a client uses forwarding, and how it sends expected versions. */
-function habitsOf(client: number): ClientBehavior {
-  return { forward: client % 2 === 0, patienceMs: client % 4 < 2 ? 1_000 : 6_000, thinkMs: 3, usesHeaders: client % 4 === 1 };
+function habitsOf(client: number, thinkMs: number): ClientBehavior {
+  return { forward: client % 2 === 0, patienceMs: client % 4 < 2 ? 1_000 : 6_000, thinkMs, usesHeaders: client % 4 === 1 };
 }
 
 function occurrences(text: string, part: string): number {

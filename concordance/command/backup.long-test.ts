@@ -21,14 +21,17 @@ async function backup(folder: string): Promise<{ file: string; revision: number;
   return { file, revision: 4, args };
 }
 
-test("a backup creates another cluster with unchanged entries and a revision that never existed before", async () => {
+test("a backup creates another cluster with unchanged entries and a new revision, and other nodes join it", async () => {
   const folder = await temporaryFolder();
-  const { args, revision } = await backup(folder);
+  const { file, args, revision } = await backup(folder);
   const restored = await runCommand(args);
   expect(restored).toMatchObject({ code: 0, stderr: "" });
   expect(restored.stdout).toContain(
     `Start it with: npx diminuendo concordance --data-dir ${join(folder, "new")} --listen 127.0.0.1:4109\n`,
   );
+  // Neither command overwrites files.
+  expect(await runCommand(["backup", file])).toMatchObject({ code: 1, stderr: expect.stringContaining("already exists") });
+  expect(await runCommand(args)).toMatchObject({ code: 1, stderr: expect.stringContaining("already contains the node r1") });
   const node = await NodeProcess.start({ dataDir: join(folder, "new"), args: ["--log-level", "warn"] });
   onTestFinished(() => node.kill());
   await expect.poll(async () => (await rest(node.address, "GET", "/api/v1/ready")).status).toBe(200);
@@ -43,17 +46,11 @@ test("a backup creates another cluster with unchanged entries and a revision tha
   expect((await rest(node.address, "GET", `/api/v1/changes?namespace=t:x&since=${revision}`)).status).toBe(410);
   // The tombstone was restored as well.
   expect((await rest(node.address, "PUT", kv("t:x", "b"), { body: { value: 1 } })).body).toMatchObject({ version: 3 });
-});
 
-test("other nodes join the restored cluster and receive all data", async () => {
-  const folder = await temporaryFolder();
-  const { args } = await backup(folder);
-  await runCommand(args);
-  const first = await NodeProcess.start({ dataDir: join(folder, "new"), args: ["--log-level", "warn"] });
-  onTestFinished(() => first.kill());
-  const second = await NodeProcess.start({ dataDir: join(folder, "second"), args: ["--join", first.address, "--log-level", "warn"] });
+  const second = await NodeProcess.start({ dataDir: join(folder, "second"), args: ["--join", node.address, "--log-level", "warn"] });
   onTestFinished(() => second.kill());
-  await expect.poll(async () => (await rest(second.address, "GET", kv("t:x"))).body).toMatchObject({ items: [{ key: "a" }, { key: "c" }] });
+  const items = [{ key: "a" }, { key: "b" }, { key: "c" }];
+  await expect.poll(async () => (await rest(second.address, "GET", kv("t:x"))).body).toMatchObject({ items });
 });
 
 test("rejects a damaged backup", async () => {
@@ -76,14 +73,6 @@ test("rejects a damaged backup", async () => {
   expect(await runCommand(args)).toMatchObject({ code: 1, stderr: expect.stringMatching(/^backup\.db is damaged: .*\n$/) });
   await writeFile(file, "no backup");
   expect(await runCommand(args)).toMatchObject({ code: 1, stderr: "backup.db is not a SQLite file.\n" });
-});
-
-test("does not overwrite existing files", async () => {
-  const folder = await temporaryFolder();
-  const { file, args } = await backup(folder);
-  expect(await runCommand(["backup", file])).toMatchObject({ code: 1, stderr: expect.stringContaining("already exists") });
-  await runCommand(args);
-  expect(await runCommand(args)).toMatchObject({ code: 1, stderr: expect.stringContaining("already contains the node r1") });
 });
 
 test("a failed backup leaves no files", async () => {

@@ -9,8 +9,7 @@ import { sharedCluster } from "../testing/suite.ts";
 
 const cluster = sharedCluster({ nodes: 3, patient: true, env: { CONCORDANCE_AGENT_API_KEY: "agent" } });
 
-/**
- */ function run(args: readonly string[], input?: string) {
+function run(args: readonly string[], input?: string) {
   return runCommand(args, { env: { CONCORDANCE_URL: cluster().addresses.join(",") }, ...(input === undefined ? {} : { input }) });
 }
 

@@ -7,18 +7,21 @@ import { kv, rest } from "../testing/rest.ts";
 import { Stream } from "../testing/stream.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 
-async function started(): Promise<{ cluster: Cluster; folder: string }> {
+async function started(nodes = 3): Promise<{ cluster: Cluster; folder: string }> {
   const folder = await temporaryFolder();
-  const cluster = await Cluster.start({ folder, nodes: 3, patient: true });
+  const cluster = await Cluster.start({ folder, nodes, patient: true });
   onTestFinished(() => cluster.end());
   return { cluster, folder };
 }
 
-test("a new node replaces a dead one, receives all data, and the cluster tolerates another failure", async () => {
-  const { cluster } = await started();
+test("a new node replaces a dead one once that is removed, receives all data, and the cluster tolerates another failure", async () => {
+  const { cluster, folder } = await started();
   const [first, , third] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
   for (let at = 0; at < 50; at += 1) await rest(first.address, "PUT", kv("t", String(at)), { body: { value: at } });
   await third.kill();
+  const args = ["--node-id", "early", "--join", first.address, "--advertise", third.address];
+  const early = NodeProcess.start({ dataDir: join(folder, "early"), args });
+  await expect(early).rejects.toThrow(`The cluster already has a member at ${third.address}: n3. Remove it first`);
   const removed = await rest(first.address, "POST", "/api/v1/cluster/remove", { body: { nodeId: "n3" } });
   expect((removed.body as { members: { nodeId: string }[] }).members.map(({ nodeId }) => nodeId)).toEqual(["n1", "n2"]);
   const fourth = await cluster.add("n4");
@@ -86,17 +89,8 @@ test("a removed node stays out when it is restarted as before, until it is added
   });
 });
 
-test("a new node at the address of a dead member is rejected with the reason", async () => {
-  const { cluster, folder } = await started();
-  const [first, , third] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
-  await third.kill();
-  const args = ["--node-id", "n4", "--join", first.address, "--advertise", third.address];
-  const node = NodeProcess.start({ dataDir: join(folder, "n4"), args });
-  await expect(node).rejects.toThrow(`The cluster already has a member at ${third.address}: n3. Remove it first`);
-});
-
 test("a learner receives all data but has no vote", async () => {
-  const { cluster, folder } = await started();
+  const { cluster, folder } = await started(1);
   const [first] = cluster.nodes as [NodeProcess];
   const learner = await NodeProcess.start({
     dataDir: join(folder, "n4"),

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { OptionsError, readOptions } from "../config/options.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { kv, rest } from "../testing/rest.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
@@ -53,11 +54,8 @@ test("a node with a new port announces its address to the cluster", async () => 
   const after = await NodeProcess.start({ dataDir, args: SILENT });
   onTestFinished(() => after.kill());
   expect(after.address).not.toBe(before.address);
-  for (;;) {
-    const { body } = await rest(after.address, "GET", "/api/v1/cluster/status");
-    const [member] = (body as { members: { address: string }[] }).members;
-    if (member?.address === after.address) break;
-  }
+  const status = async () => (await rest(after.address, "GET", "/api/v1/cluster/status")).body;
+  await expect.poll(status).toMatchObject({ members: [{ address: after.address }] });
 });
 
 test("joining requires a reachable cluster and an unused node ID", async () => {
@@ -81,8 +79,12 @@ test.each([
   [["--bootstrap"], { NODE_ENV: "production" }, /--api-key .* is required/],
   [["--bootstrap", "--api-key", "dev"], { NODE_ENV: "production" }, /development key/],
   [[], { CONCORDANCE_BOOTSTRAP: "perhaps" }, /--bootstrap .* must be true or false/],
-] as const)("rejects the settings %j %j with the remedy", async (args, env, reason) => {
-  const message = await failure(await folder(), args, env as Record<string, string>);
-  expect(message).toMatch(/exited with 64:/);
-  expect(message).toMatch(reason);
+] as const)("rejects the settings %j %j with the remedy", (args, env, reason) => {
+  expect(() => readOptions(args, env)).toThrow(OptionsError);
+  expect(() => readOptions(args, env)).toThrow(reason);
+});
+
+test("a node with invalid flags or variables prints the remedy and exits with 64", async () => {
+  expect(await failure(await folder(), ["--rubbish"])).toMatch(/exited with 64:\n.*--rubbish/);
+  expect(await failure(await folder(), [], { CONCORDANCE_BOOTSTRAP: "perhaps" })).toMatch(/exited with 64:\n.*must be true or false/);
 });

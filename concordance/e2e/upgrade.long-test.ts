@@ -28,7 +28,7 @@ function startWriting(nodes: readonly NodeProcess[]) {
       if (node === undefined) continue;
       const answer = await rest(node.address, "PUT", kv("t", key), { body: { value } }).catch(() => null);
       if (answer?.status === 200) acknowledged.set(key, value);
-      await delay(10);
+      await delay(50);
     }
   };
   const writers = Array.from({ length: WRITERS }, (_, at) => write(`k${at}`));

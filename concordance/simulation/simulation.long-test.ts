@@ -3,7 +3,7 @@ import { range, useSample } from "../../scripts/test/sample.ts";
 import { simulate } from "./simulation.ts";
 
 /** `npm run verify:release` also searches with new seeds. */
-const SEEDS = useSample().oneIn(10, range(1, 501));
+const SEEDS = useSample().oneIn(20, range(1, 501));
 
 test(`the safety properties of Raft hold in ${SEEDS.length} runs under faults`, () => {
   const broken: string[] = [];

@@ -93,6 +93,6 @@ export async function until(what: string, holds: () => Promise<boolean>): Promis
   const deadline = performance.now() + PATIENCE_MS;
   while (!(await holds())) {
     if (performance.now() > deadline) throw new Error(`Timed out waiting until ${what}.`);
-    await delay(20);
+    await delay(50);
   }
 }

@@ -18,7 +18,8 @@ export interface CommandOptions {
 
 /** Starts the command in a separate process. */
 export function startCommand(args: readonly string[], { env = {} }: Pick<CommandOptions, "env"> = {}): ChildProcess {
-  return spawn(process.execPath, [MAIN, ...args], { env: { PATH: process.env["PATH"], HOME: process.env["HOME"], ...env } });
+  const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
+  return spawn(process.execPath, [MAIN, ...args], { env: { PATH, HOME, NODE_COMPILE_CACHE, ...env } });
 }
 
 /** Runs the command until it exits. */

@@ -17,6 +17,7 @@ const PROGRAMS = [
   "server/cluster/guard/guarded-host-entry.js",
   "server/identity/provider/main.ts",
   "server/**/*.worker.ts",
+  "concordance/store/state/state.worker.ts",
   "server/agents/acp/testing/test-agent.ts",
   "server/features/tenants/testing/kill-in-purge.ts",
   "conformance/agent/main.ts",

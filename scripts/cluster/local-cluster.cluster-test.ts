@@ -10,11 +10,17 @@ import { startWaitingTurn } from "../../server/features/gateways/testing/waiting
 import { TestClient } from "../../server/test/fixtures/test-client.ts";
 
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
+/** Makes the script start the bundled gateway. */
+const USE_BUNDLE = new URL("../test/use-bundle.ts", import.meta.url).href;
 
 test("npm run cluster starts gateways, the console shows where the session of a killed one went, and Ctrl-C removes everything", async () => {
+  const { PATH, NODE_COMPILE_CACHE } = process.env;
   // A busy machine must cause no takeover. The next gateway on a data folder declares the one before gone without waiting.
-  const env = { PATH: process.env["PATH"], TAKEOVER_TIME: "600000", DRAIN_DELAY: "0" };
-  const script = spawn(process.execPath, [MAIN, "--port", "0", "--gateways", "1"], { env, stdio: ["pipe", "pipe", "inherit"] });
+  const env = { PATH, NODE_COMPILE_CACHE, TAKEOVER_TIME: "600000", DRAIN_DELAY: "0" };
+  const script = spawn(process.execPath, ["--import", USE_BUNDLE, MAIN, "--port", "0", "--gateways", "1"], {
+    env,
+    stdio: ["pipe", "pipe", "inherit"],
+  });
   const exited = once(script, "exit");
   onTestFinished(async () => void (script.kill() && (await exited)));
   let output = "";

@@ -78,7 +78,7 @@ test("a request of another tenant for a session does not release it", async () =
   expect((await client.runTurn(id, "Hello")).type).toBe("turn_complete");
 });
 
-test("queues exclude each other, news arrives before a sync ends, and calls pass errors on", async () => {
+test("queues exclude each other, news arrives before a sync ends, calls pass errors on, and wrong folders are rejected", async () => {
   const cluster = await startTestCluster();
   const [{ cluster: first }, { cluster: second }] = await Promise.all([cluster.start(), cluster.start()]);
   let running = 0;
@@ -108,6 +108,11 @@ test("queues exclude each other, news arrives before a sync ends, and calls pass
   for (const headers of [{}, { "diminuendo-peer-key": "wrong" }]) {
     expect((await fetch(`${peer.address}/peer/calls/half`, { method: "POST", headers, body: "{}" })).status).toBe(401);
   }
+
+  // A gateway rejects a folder that the others do not use, and one of another database.
+  const other = await startTestCluster();
+  await expect(cluster.start({ env: { FILES_DIR: await temporaryFolder() } })).rejects.toThrow("Check that it is mounted.");
+  await expect(other.start({ env: { FILES_DIR: cluster.filesDir } })).rejects.toThrow("FILES_DIR belongs to another database.");
 });
 
 test("work of a gateway that is gone is tried again if it cannot be continued at first", async () => {
@@ -124,11 +129,4 @@ test("work of a gateway that is gone is tried again if it cannot be continued at
   await first.cluster.claim(claim);
   await first.close();
   expect(await continued.promise).toContain(claim.key);
-});
-
-test("a gateway rejects a folder that the others do not use, and one of another database", async () => {
-  const [cluster, other] = [await startTestCluster(), await startTestCluster()];
-  await cluster.start();
-  await expect(cluster.start({ env: { FILES_DIR: await temporaryFolder() } })).rejects.toThrow("Check that it is mounted.");
-  await expect(other.start({ env: { FILES_DIR: cluster.filesDir } })).rejects.toThrow("FILES_DIR belongs to another database.");
 });

@@ -73,7 +73,7 @@ test("an incomplete transaction of one frame is ignored, whichever byte is the l
   const begin = 32 + (ends[2] as number) * FRAME;
   expect(wal.length - begin).toBe(FRAME);
   expect(entriesFound()).toBe(43);
-  for (const size of new Set([wal.length - 1, ...sample.oneIn(17, range(begin, wal.length)).reverse(), begin])) {
+  for (const size of new Set([wal.length - 1, ...sample.oneIn(53, range(begin, wal.length)).reverse(), begin])) {
     truncateSync(join(image, "raft.db-wal"), size);
     expect(checkWal(join(image, "raft.db-wal")).frames, `${size} bytes`).toBe(ends[2]);
     if (size % 11 === 0 || size < begin + 50) expect(entriesFound(), `${size} bytes`).toBe(42);

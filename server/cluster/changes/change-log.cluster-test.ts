@@ -84,10 +84,7 @@ test("large changes are read a few at a time, and a sync waits for all of them",
   expect(page.filter((row) => row.body === body)).toHaveLength(2);
 });
 
-test.each([
-  ["COMMIT", 12],
-  ["ROLLBACK", 2],
-])("a reader waits for an earlier transaction that is still running, until its %s", async (end, expected) => {
+test("a reader waits for an earlier transaction that is still running, until its ROLLBACK or COMMIT", async () => {
   const cluster = await startTestCluster();
   const { cluster: gateway } = await cluster.start();
   await count(gateway);
@@ -95,15 +92,17 @@ test.each([
   await slow.connect();
   onTestFinished(() => slow.end());
   const change = { database: REGISTRY, statements: [{ sql: "UPDATE journal_sources SET position = position + 10", params: [] }] };
-  await slow.query("BEGIN");
-  await slow.query("INSERT INTO changes (body) VALUES ($1)", [
-    JSON.stringify([{ kind: "change", change }, { kind: "of a later version" }]),
-  ]);
-  const counting = count(gateway);
-  const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'transactionid'";
-  await expect.poll(() => cluster.query(waiting)).not.toEqual([]);
-  await slow.query(end);
-  expect(await counting).toEqual([[{ position: expected }]]);
+  for (const [end, expected] of Object.entries({ ROLLBACK: 2, COMMIT: 13 })) {
+    await slow.query("BEGIN");
+    await slow.query("INSERT INTO changes (body) VALUES ($1)", [
+      JSON.stringify([{ kind: "change", change }, { kind: "of a later version" }]),
+    ]);
+    const counting = count(gateway);
+    const waiting = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'transactionid'";
+    await expect.poll(() => cluster.query(waiting)).not.toEqual([]);
+    await slow.query(end);
+    expect(await counting).toEqual([[{ position: expected }]]);
+  }
 });
 
 test("the log of a gateway reports it if the registry rejects its part of a commit of events", async () => {

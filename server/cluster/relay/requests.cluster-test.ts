@@ -5,7 +5,7 @@ import { LINK_PATH } from "./link-protocol.ts";
 import { REQUEST_PATH } from "./request-protocol.ts";
 import { ADA, BOB, call, cuttable, startPair } from "./testing/test-gateways.ts";
 
-test("a relayed request is answered as a direct one, and counts once against the limits of its client", async () => {
+test("a relayed request is answered as a direct one, counts once against the limits of its client, and needs the peer port and key", async () => {
   const { agents, owner, other, direct, sessionId } = await startPair({ config: { writeLimit: 3 } });
   const path = `sessions/${sessionId}`;
   const headers = { "idempotency-key": "once", "x-request-id": "request-1" };
@@ -40,15 +40,13 @@ test("a relayed request is answered as a direct one, and counts once against the
   }
   expect((await call(other, ADA, "GET", path, undefined, { "if-none-match": '"2"' })).status).toBe(304);
   expect((await call(other, "other~eve", "GET", path)).status).toBe(404);
-});
 
-test("the relay is not served on the public port, and not without the key", async () => {
-  const { owner, other, sessionId } = await startPair();
-  const { address, headers } = owner.cluster.peerServer;
-  expect((await other.request("POST", REQUEST_PATH, { headers })).status).toBe(404);
-  expect((await other.request("GET", `/api/v1/sessions/${sessionId}`, { headers })).status).toBe(401);
+  // The relay is not served on the public port, and not without the key.
+  const { address, headers: peer } = owner.cluster.peerServer;
+  expect((await other.request("POST", REQUEST_PATH, { headers: peer })).status).toBe(404);
+  expect((await other.request("GET", `/api/v1/sessions/${sessionId}`, { headers: peer })).status).toBe(401);
   expect((await fetch(`${address}${REQUEST_PATH}`, { method: "POST", headers: { authorization: `Bearer ${ADA}` } })).status).toBe(401);
-  for (const client of [TestClient.open(`${other.url}${LINK_PATH}?`, headers), TestClient.open(`${address}${LINK_PATH}?`)]) {
+  for (const client of [TestClient.open(`${other.url}${LINK_PATH}?`, peer), TestClient.open(`${address}${LINK_PATH}?`)]) {
     expect([(await client.closed).code, client.heard]).toEqual([1006, []]);
   }
 });
