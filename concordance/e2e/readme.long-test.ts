@@ -16,7 +16,7 @@ const blocks = (heading: string) => blocksOf(PAGE, heading);
 
 test("the quick start works, and data survives a restart", async () => {
   const [first = "", second = ""] = blocks("Quick start");
-  const walk = await Walk.begin();
+  const walk = await Walk.begin({ withNpm: true });
   // Use a free port instead of the default one.
   await walk.nodes(first.replace("--bootstrap", "--bootstrap --listen 127.0.0.1:4100"));
   const asking = `export CONCORDANCE_URL=127.0.0.1:4100\n${second}`;
@@ -62,7 +62,7 @@ test("the walk through a cluster works: start, upgrade, backup and restore", asy
   expect(await walk.shell(restore)).toMatch(/: revision \d{16},/);
   await walk.nodes(begin);
   const there = `npm run concordance -- get tenant:acme/settings theme --url 127.0.0.1:4111`;
-  expect(await walk.shell(there)).toContain('\n"dark"\n');
+  expect(await walk.shell(there)).toBe('"dark"\n');
 });
 
 test("the production command is valid, but not with the development keys", () => {

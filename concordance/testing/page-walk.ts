@@ -13,6 +13,7 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const PORTS = [4100, 4101, 4102, 4103, 4104, 4111, 4201, 4202, 4203];
 /** Matches a line that starts a node, which runs until it is stopped. */
 const STARTS = /^npm run concordance -- (?=.*--data-dir)(?!restore)/;
+const SCRIPT: string = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")).scripts.concordance;
 
 const run = promisify(execFile);
 
@@ -32,27 +33,30 @@ export function rowsOf(status: string): string[] {
 export class Walk {
   readonly #folder: string;
   readonly #ports: ReadonlyMap<number, number>;
+  readonly #withNpm: boolean;
   readonly #exports: string[] = [];
   readonly #running = new Map<string, ChildProcess>();
 
-  private constructor(folder: string, ports: ReadonlyMap<number, number>) {
+  private constructor(folder: string, ports: ReadonlyMap<number, number>, withNpm: boolean) {
+    this.#withNpm = withNpm;
     this.#folder = folder;
     this.#ports = ports;
   }
 
-  /** All nodes are killed at the end of the test. */
-  static async begin(): Promise<Walk> {
+  /** All nodes are killed at the end of the test. @param withNpm false runs the npm script directly, which takes half the time */
+  static async begin({ withNpm = false } = {}): Promise<Walk> {
     const ports = await Promise.all(PORTS.map(async (port) => [port, await freePort()] as const));
-    const walk = new Walk(await temporaryFolder(), new Map(ports));
+    const walk = new Walk(await temporaryFolder(), new Map(ports), withNpm);
     onTestFinished(async () => {
       await Promise.all([...walk.#running.keys()].map((folder) => walk.#stop(folder, "SIGKILL")));
     });
     return walk;
   }
 
-  /** Replaces ports and folders in a text. */
+  /** Replaces ports, folders and npm in a text. */
   here(text: string): string {
-    const elsewhere = text.replaceAll("./store", this.#folder);
+    const direct = this.#withNpm ? text : text.replaceAll("npm run concordance --", SCRIPT);
+    const elsewhere = direct.replaceAll("./store", this.#folder);
     return elsewhere.replaceAll(/127\.0\.0\.1:(\d{4})/g, (address, port) => {
       const free = this.#ports.get(Number(port));
       return free === undefined ? address : `127.0.0.1:${free}`;
