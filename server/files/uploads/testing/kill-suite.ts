@@ -31,8 +31,13 @@ const WAYS: Readonly<Record<"resumable" | "form", Send>> = {
  *
  * @param store returns the environment that selects the object store
  * @param steps ways to upload, with the number of steps that each has at least
+ * @param stride selects the steps: the first, and the distance between two
  */
-export function testKills(store: () => Promise<Record<string, string>>, steps: Partial<Record<keyof typeof WAYS, number>>): void {
+export function testKills(
+  store: () => Promise<Record<string, string>>,
+  steps: Partial<Record<keyof typeof WAYS, number>>,
+  stride = { first: 1, distance: 1 },
+): void {
   test("an upload that is killed at any step is stored once, whole and counted, when its client continues", async () => {
     const countdown = join(await temporaryFolder(), "countdown");
     const env = { ...(await store()), NODE_OPTIONS: `--import=${PRELOAD}`, KILL_COUNTDOWN: countdown };
@@ -41,7 +46,7 @@ export function testKills(store: () => Promise<Record<string, string>>, steps: P
     const contents: string[] = [];
     for (const [way, leastSteps] of Object.entries(steps)) {
       const send = WAYS[way as keyof typeof WAYS];
-      for (let step = 1, wasKilled = true; wasKilled; step++) {
+      for (let step = stride.first, wasKilled = true; wasKilled; step += stride.distance) {
         const key = { "idempotency-key": `${way}-${step}` };
         const content = `${way} ${step} `.repeat(1000);
         await writeFile(countdown, String(step));
