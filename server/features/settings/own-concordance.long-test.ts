@@ -1,10 +1,13 @@
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { ownKeys } from "./own-keys.ts";
+
+const sample = useSample();
 
 /** The ids of the processes that serve a data folder. */
 async function childrenOf(dataDir: string): Promise<number[]> {
@@ -57,7 +60,7 @@ test("a gateway has no Concordance until it needs one; it ends with it in order,
 test("when the gateway is killed, its Concordance ends too, and the next gateway has what was written", async () => {
   const dataDir = await temporaryFolder();
   const gateway = await GatewayProcess.start({ dataDir });
-  for (let round = 1; round <= 3; round += 1) {
+  for (let round = 1; round <= sample.size(1, 3); round += 1) {
     expect(await preferences(gateway, { round })).toEqual({ round });
     await gateway.kill();
     // The one of before may still hold the folder when the next one is needed.
@@ -71,7 +74,8 @@ test("when the gateway is killed, its Concordance ends too, and the next gateway
 test("a Concordance that is killed is started again, and the gateway continues with it", async () => {
   const dataDir = await temporaryFolder();
   const gateway = await GatewayProcess.start({ dataDir });
-  for (let round = 1; round <= 3; round += 1) {
+  const rounds = sample.size(2, 3);
+  for (let round = 1; round <= rounds; round += 1) {
     expect(await preferences(gateway, { round })).toEqual({ round });
     const [child = 0] = await childrenOf(dataDir);
     process.kill(child, "SIGKILL");
@@ -80,7 +84,7 @@ test("a Concordance that is killed is started again, and the gateway continues w
       return next !== undefined && next !== child;
     });
   }
-  expect(await preferences(gateway)).toEqual({ round: 3 });
+  expect(await preferences(gateway)).toEqual({ round: rounds });
   await until("it is in the log", () => gateway.output.some((line) => line.includes("restarting it")));
 });
 
