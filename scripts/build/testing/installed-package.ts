@@ -1,12 +1,19 @@
 import { execFile } from "node:child_process";
+import { hash } from "node:crypto";
+import { globSync, statSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import Database from "better-sqlite3";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const run = promisify(execFile);
+const SOURCES = ["*.json", "{clients,concordance,conformance,generated,packages,scripts/build,server,spec/examples}/**/*.*"];
+const NO_SOURCE = /(^|\/)(node_modules|dist|python)$/;
+const LOCKS = join(ROOT, "node_modules/.cache");
+const MAX_BUILD_MS = 280_000;
 
 export interface PackageManifest {
   readonly name: string;
@@ -32,9 +39,7 @@ export class InstalledPackage implements AsyncDisposable {
   static async make(path = ""): Promise<InstalledPackage> {
     const source = join(ROOT, path);
     const project = await mkdtemp(join(tmpdir(), "diminuendo-installed-"));
-    // `prepare` of the root package would also build the client packages, which other tests pack at the same time.
-    await run("npm", ["run", "--silent", "build"], { cwd: source });
-    await run("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", project], { cwd: source });
+    await pack(path, project);
     const [archive = ""] = await readdir(project);
     const { name } = await manifestOf(source);
     const folder = join(project, "node_modules", name);
@@ -59,6 +64,29 @@ export class InstalledPackage implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await rm(this.project, { recursive: true, force: true, maxRetries: 5 });
   }
+}
+
+/** Builds and packs a package. Test runs wait for each other, because a build replaces the files that another one packs. */
+async function pack(path: string, destination: string): Promise<void> {
+  const cwd = join(ROOT, path);
+  await mkdir(LOCKS, { recursive: true });
+  // The operating system releases the lock of a database even if the test is killed.
+  const lock = new Database(join(LOCKS, `build-${hash("sha1", cwd)}.lock`), { timeout: MAX_BUILD_MS });
+  try {
+    lock.exec("BEGIN EXCLUSIVE");
+    // `prepare` of the root package would also build the client packages, which other tests pack at the same time.
+    if (path !== "" || !isRootBuilt()) await run("npm", ["run", "--silent", "build"], { cwd });
+    await run("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", destination], { cwd });
+  } finally {
+    lock.close();
+  }
+}
+
+/** Tells whether the file that a build writes last is newer than all sources, as it is after `npm ci`. */
+function isRootBuilt(): boolean {
+  const timeOf = (path: string) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const built = timeOf("dist/package.json");
+  return globSync(SOURCES, { cwd: ROOT, exclude: (path) => NO_SOURCE.test(path) }).every((path) => timeOf(path) < built);
 }
 
 async function manifestOf(folder: string): Promise<PackageManifest> {
