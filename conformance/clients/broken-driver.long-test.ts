@@ -1,11 +1,12 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { programFile } from "../../scripts/test/program.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { FAULTS } from "./faults.ts";
 import { runSuite } from "./testing/run-suite.ts";
 
 const BROKEN = fileURLToPath(new URL("./broken-driver.ts", import.meta.url));
-const DRIVER = fileURLToPath(new URL("../../clients/typescript/conformance/driver.ts", import.meta.url));
+const DRIVER = programFile("clients/typescript/conformance/driver.ts");
 
 const SAMPLE = useSample().oneIn(8, Object.entries(FAULTS));
 

@@ -1,13 +1,11 @@
 import { readdirSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { programFile } from "../../scripts/test/program.ts";
 import { readScenarios } from "./scenario.ts";
 import { runSuite } from "./testing/run-suite.ts";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-
 /** Commands that start the driver of each SDK. */
-const DRIVERS = [["the TypeScript SDK", `${process.execPath} ${ROOT}clients/typescript/conformance/driver.ts`]] as const;
+const DRIVERS = [["the TypeScript SDK", `${process.execPath} ${programFile("clients/typescript/conformance/driver.ts")}`]] as const;
 
 /** Timeout of a scenario, which starts a driver on a possibly slow machine. */
 const TIMEOUT_MS = 400_000;

@@ -22,6 +22,8 @@ const PROGRAMS = [
   "server/features/tenants/testing/kill-in-purge.ts",
   "conformance/agent/main.ts",
 ];
+/** Clients that tests start often. Each becomes one file, so that they do not split the gateway's files further. */
+const CLIENTS = ["clients/cli/main.ts", "clients/cli/chat.ts", "clients/cli/acp/main.ts", "clients/typescript/conformance/driver.ts"];
 /** Packages that most starts load. They are bundled with their dependencies; all others are loaded from `node_modules`. */
 const BUNDLED =
   /^(@agentclientprotocol|@diminuendo|@?better-auth|fastify|@fastify\/websocket|cockatiel|jose|kysely|pino|prom-client|uuid|ws|yaml|zod)(\/|$)/;
@@ -29,7 +31,7 @@ const BUNDLED =
 const EXTERNAL = /^(better-sqlite3|bufferutil|utf-8-validate|@opentelemetry\/api)$/;
 const RELATIVE_URL = /new URL\("(\.[^"]+)", import\.meta\.url\)/g;
 
-/** Bundles the gateway's programs, unless the bundle is up to date. @param folder output, from which packages can be found */
+/** Bundles the programs, unless the bundle is up to date. @param folder output, from which packages can be found */
 export async function bundleForTests(folder: URL): Promise<void> {
   if (bundled("server/serve", folder) !== null) return;
   const [{ rolldown }, { recordSources }] = await Promise.all([import("rolldown"), import("./bundle.ts")]);
@@ -40,16 +42,20 @@ export async function bundleForTests(folder: URL): Promise<void> {
     code.includes("import.meta.url")
       ? withBundledPrograms(code, id, folder).replaceAll("import.meta.url", JSON.stringify(pathToFileURL(id).href))
       : null;
-  const bundle = await rolldown({
-    input: Object.fromEntries(programs.map((path) => [nameOf(path), join(ROOT, path)])),
-    platform: "node",
-    external: isExternal,
-    plugins: [{ name: "locations", transform: locate }],
-  });
-  const { output } = await bundle.write({ dir, entryFileNames: "[name].bundle.js", chunkFileNames: "[name].js" });
-  await bundle.close();
+  const write = async (paths: readonly string[]) => {
+    await using bundle = await rolldown({
+      input: Object.fromEntries(paths.map((path) => [nameOf(path), join(ROOT, path)])),
+      platform: "node",
+      external: isExternal,
+      plugins: [{ name: "locations", transform: locate }],
+    });
+    const names = { entryFileNames: "[name].bundle.js", chunkFileNames: "[name].js" };
+    return (await bundle.write({ dir, ...names, codeSplitting: paths.length > 1 })).output;
+  };
+  const output = await write(programs);
+  for (const client of CLIENTS) output.push(...(await write([client])));
   await writeFile(join(dir, "package.json"), '{ "type": "module" }\n');
-  for (const name of programs.map(nameOf)) await writeFile(join(dir, `${name}.js`), entryOf(name));
+  for (const name of [...programs, ...CLIENTS].map(nameOf)) await writeFile(join(dir, `${name}.js`), entryOf(name));
   await recordSources(dir, output, [fileURLToPath(import.meta.url)]);
 }
 

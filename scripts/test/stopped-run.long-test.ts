@@ -4,7 +4,6 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
@@ -12,17 +11,20 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const VITEST = join(dirname(createRequire(import.meta.url).resolve("vitest/package.json")), "vitest.mjs");
 const CONFIG = "scripts/test/stopped-run.config.ts";
 
-/** Servers whose arguments or environment name a folder. */
-function serversOf(folder: string): string[] {
-  const processes = execFileSync("ps", ["axeww", "-o", "pid=,args="], { encoding: "utf8", maxBuffer: 2 ** 26 }).split("\n");
-  return processes.filter((line) => line.includes(folder) && /\/(serve|serve-with-parent)\.js /.test(line));
+/** Returns the IDs of the running servers, each with the ID of its parent's parent. */
+function servers(): Map<number, number | undefined> {
+  const lines = execFileSync("ps", ["axww", "-o", "pid=,ppid=,args="], { encoding: "utf8", maxBuffer: 2 ** 26 }).split("\n");
+  const idsOf = (line: string) => line.trim().split(/\s+/, 2).map(Number) as [id: number, parent: number];
+  const parents = new Map(lines.map(idsOf));
+  const found = lines.filter((line) => /\/(serve|serve-with-parent)\.js( |$)/.test(line)).map(idsOf);
+  return new Map(found.map(([id, parent]) => [id, parents.get(parent)]));
 }
 
 test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("a test run that %s ends leaves no server behind", async (signal) => {
   const folder = await mkdtemp(join(tmpdir(), "stopped-run-"));
   const child = spawn(process.execPath, [VITEST, "run", "--config", CONFIG], {
     cwd: ROOT,
-    env: { PATH: process.env["PATH"], HOME: process.env["HOME"], TMPDIR: folder },
+    env: { PATH: process.env["PATH"], HOME: process.env["HOME"], TMPDIR: folder, NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] },
     stdio: ["ignore", "pipe", "inherit"],
   });
   onTestFinished(async () => {
@@ -38,8 +40,10 @@ test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("a test run that %s ends le
     });
   });
   await Promise.race([up, ended]);
-  expect(serversOf(folder), output).toHaveLength(4);
+  // A worker of the run has started them.
+  const started = [...servers()].filter(([, ancestor]) => ancestor === child.pid).map(([id]) => id);
+  expect(started, output).toHaveLength(4);
   child.kill(signal);
   await ended;
-  while (serversOf(folder).length > 0) await delay(50);
+  await expect.poll(() => [...servers().keys()].filter((id) => started.includes(id)), { interval: 200 }).toEqual([]);
 });

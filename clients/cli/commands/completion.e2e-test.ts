@@ -1,11 +1,11 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { DIMINUENDO } from "../testing/bridge-process.ts";
+import { UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 
 const HAS_SHELL = (shell: string) => spawnSync(shell, ["-c", "true"]).status === 0;
 
 function script(shell: string): string {
-  return execFileSync(process.execPath, [DIMINUENDO, "completion", shell], { encoding: "utf8" });
+  return execFileSync(process.execPath, [UNBUNDLED_DIMINUENDO, "completion", shell], { encoding: "utf8" });
 }
 
 const BASH = script("bash");

@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
-
-const gateway = shareGateway();
 
 /** Runs a command with a token to its end. */
 async function run(args: readonly string[], token = "ada"): Promise<CommandResult> {
-  return new CommandProcess(args, { env: { DIMINUENDO_URL: (await gateway()).url, DIMINUENDO_TOKEN: token } }).result;
+  return new CommandProcess(args, { env: { DIMINUENDO_URL: (await gatewayOfTest()).url, DIMINUENDO_TOKEN: token } }).result;
 }
 
 test("a key is printed alone, works for commands, and no longer once deleted", async () => {

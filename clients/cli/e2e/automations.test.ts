@@ -2,13 +2,12 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 
-const gateway = shareGateway();
-
 async function run(...args: readonly string[]): Promise<CommandResult> {
-  return new CommandProcess(["automations", ...args], { env: { DIMINUENDO_URL: (await gateway()).url, DIMINUENDO_TOKEN: "ada" } }).result;
+  return new CommandProcess(["automations", ...args], { env: { DIMINUENDO_URL: (await gatewayOfTest()).url, DIMINUENDO_TOKEN: "ada" } })
+    .result;
 }
 
 test("an automation is created, planned, run, paused and deleted", async () => {

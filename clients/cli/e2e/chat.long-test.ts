@@ -1,15 +1,15 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import type { DiminuendoClient } from "#sdk";
 import { testClient } from "#sdk/testing/test-client";
+import { programFile } from "../../../scripts/test/program.ts";
 import { type GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedGateway, SESSION_ID, TURN_ID } from "../../testing/scripted-gateway.ts";
 import { INITIAL_STATE, type RenderState, render } from "../render.ts";
 import { plain } from "../style.ts";
 
-const CHAT = fileURLToPath(new URL("../chat.ts", import.meta.url));
+const CHAT = programFile("clients/cli/chat.ts");
 
 const sharedGateway = shareGateway();
 

@@ -7,7 +7,7 @@ import type { Session } from "#sdk";
 import { testClient } from "#sdk/testing/test-client";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedHttpGateway } from "../../testing/scripted-http-gateway.ts";
-import { DIMINUENDO } from "../testing/bridge-process.ts";
+import { DIMINUENDO, UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 
 const gateway = shareGateway();
@@ -40,7 +40,10 @@ test("run prints the answer and nothing else, and takes the prompt from a pipe",
 });
 
 test("run sends files with the prompt", async () => {
-  expect(await run("run", "Look", "--agent", "echo", "--name", "Attached", "--attach", DIMINUENDO)).toMatchObject({ code: 0, errors: "" });
+  expect(await run("run", "Look", "--agent", "echo", "--name", "Attached", "--attach", UNBUNDLED_DIMINUENDO)).toMatchObject({
+    code: 0,
+    errors: "",
+  });
   const [session] = JSON.parse((await run("sessions", "list", "--search", "attached", "--json")).output) as Session[];
   const events = await run("sessions", "export", session?.id ?? "", "--json");
   expect(JSON.parse(events.output.split("\n")[0] ?? "")).toMatchObject({ type: "turn_started", attachments: [{ name: "diminuendo.js" }] });

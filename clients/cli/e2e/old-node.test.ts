@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
-import { BridgeProcess, DIMINUENDO } from "../testing/bridge-process.ts";
+import { BridgeProcess, UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 import { oldNode } from "../testing/old-node.ts";
 import { ScriptedAcpGateway } from "../testing/scripted-acp-gateway.ts";
 
@@ -12,12 +12,12 @@ test.skipIf(OLD === null)("an old Node.js hands over to the project's own, with 
   const bridge = new BridgeProcess(gateway.url, { node: OLD ?? "" });
   await Promise.all([gateway.open(), bridge.ask("initialize", { protocolVersion: 1 })]);
   expect(await bridge.finish()).toBe(0);
-  expect(spawnSync(OLD ?? "", [DIMINUENDO, "acp", "--nonsense"], { stdio: "ignore" }).status).toBe(2);
+  expect(spawnSync(OLD ?? "", [UNBUNDLED_DIMINUENDO, "acp", "--nonsense"], { stdio: "ignore" }).status).toBe(2);
 });
 
 test.skipIf(OLD === null).each(["SIGTERM", "SIGINT", "SIGHUP"] as const)("an old Node.js that gets %s passes it on", async (signal) => {
   const gateway = await ScriptedAcpGateway.start();
-  const child = spawn(OLD ?? "", [DIMINUENDO, "acp", "--url", gateway.url], { stdio: ["pipe", "ignore", "ignore"] });
+  const child = spawn(OLD ?? "", [UNBUNDLED_DIMINUENDO, "acp", "--url", gateway.url], { stdio: ["pipe", "ignore", "ignore"] });
   onTestFinished(() => {
     child.kill("SIGKILL");
   });

@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
-const gateway = shareGateway();
-
 test("a session of a project has the project's agent, else the gateway's default", async () => {
-  const { url } = await gateway();
+  const { url } = await gatewayOfTest();
   const run = (...args: string[]) => new CommandProcess([...args, "--url", url]).result;
   expect(await run("projects", "list")).toMatchObject({ code: 0, output: "", errors: expect.stringContaining("projects create") });
   const [website, plain] = await Promise.all([run("projects", "create", "Website", "--agent", "echo"), run("projects", "create", "Plain")]);

@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 
-const gateway = shareGateway();
-
 async function run(...args: readonly string[]): Promise<CommandResult> {
-  return new CommandProcess(args, { env: { DIMINUENDO_URL: (await gateway()).url, DIMINUENDO_TOKEN: "ada" } }).result;
+  return new CommandProcess(args, { env: { DIMINUENDO_URL: (await gatewayOfTest()).url, DIMINUENDO_TOKEN: "ada" } }).result;
 }
 
 test("a search prints where the words stand, without control characters", async () => {

@@ -2,13 +2,11 @@ import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
-const gateway = shareGateway();
-
 test("a folder becomes a skill that agents get where it is enabled", async () => {
-  const { url } = await gateway();
+  const { url } = await gatewayOfTest();
   const run = (...args: string[]) =>
     new CommandProcess(["skills", ...args], { env: { DIMINUENDO_URL: url, DIMINUENDO_TOKEN: "ada" } }).result;
   const folder = join(await temporaryFolder(), "pdf");

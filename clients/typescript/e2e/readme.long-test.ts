@@ -45,11 +45,11 @@ async function project(gatewayUrl: string): Promise<{ folder: string; programs: 
   return { folder, programs };
 }
 
-test("the examples of the READMEs run as they are, and print what they say", async () => {
+test("the examples of the READMEs are well typed, run as they are, and print what they say", async () => {
   const gateway = await GatewayProcess.start();
   const { folder, programs } = await project(gateway.url);
   const outputs: string[] = [];
-  for (const program of programs) outputs.push((await run(process.execPath, [program], { cwd: folder, timeout: 20_000 })).stdout);
+  for (const program of programs) outputs.push((await run(process.execPath, [program], { cwd: folder, timeout: 120_000 })).stdout);
   expect(outputs).toEqual([
     "Hello there\n",
     "Hello there\nturn_complete\n",
@@ -74,10 +74,7 @@ test("the examples of the READMEs run as they are, and print what they say", asy
     "",
     "connecting  \nopen  \nSESSION_NOT_FOUND false\nclosed  \n",
   ]);
-});
 
-test("the examples of the READMEs are well typed", async () => {
-  const { folder, programs } = await project("http://127.0.0.1:8080");
   const options = [
     "--noEmit",
     "--strict",

@@ -1,34 +1,38 @@
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
-import { expect, onTestFinished, test } from "vitest";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
+import { afterAll, expect, test } from "vitest";
+import { type GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ClosedError } from "../src/index.ts";
 import { testConfigClient } from "../src/testing/config-client.ts";
 import { nextState, rejection, testClient, until } from "../src/testing/test-client.ts";
 
-/** An identity provider and a gateway that trusts it. */
+const { privateKey, publicKey } = await generateKeyPair("ES256");
+const keys = JSON.stringify({ keys: [{ ...(await exportJWK(publicKey)), kid: "k", alg: "ES256" }] });
+const provider = createServer((_request, response) => response.setHeader("content-type", "application/json").end(keys));
+await once(provider.listen(0, "127.0.0.1"), "listening");
+const issuer = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
+const sharedGateway = shareGateway({ DEV_MODE: "false", AUTH_URL: issuer, HOST: "127.0.0.1" });
+
+afterAll(() => {
+  provider.closeAllConnections();
+  provider.close();
+});
+
+/** Returns the gateway that trusts the identity provider, and a function that makes tokens for a new tenant. */
 async function production(): Promise<{ gateway: GatewayProcess; token: (user: string, seconds: number) => Promise<string> }> {
-  const { privateKey, publicKey } = await generateKeyPair("ES256");
-  const keys = JSON.stringify({ keys: [{ ...(await exportJWK(publicKey)), kid: "k", alg: "ES256" }] });
-  const server = createServer((_request, response) => response.setHeader("content-type", "application/json").end(keys));
-  onTestFinished(() => {
-    server.closeAllConnections();
-    server.close();
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const gateway = await GatewayProcess.start({ DEV_MODE: "false", AUTH_URL: issuer, HOST: "127.0.0.1" });
+  const tenantId = randomUUID();
   const token = (user: string, seconds: number) => {
-    const jwt = new SignJWT({ tenant_id: "acme", email: `${user}@example.com` }).setProtectedHeader({ alg: "ES256", kid: "k" });
+    const jwt = new SignJWT({ tenant_id: tenantId, email: `${user}@example.com` }).setProtectedHeader({ alg: "ES256", kid: "k" });
     return jwt
       .setSubject(user)
       .setIssuer(issuer)
       .setExpirationTime(Math.floor(Date.now() / 1000) + seconds)
       .sign(privateKey);
   };
-  return { gateway, token };
+  return { gateway: await sharedGateway(), token };
 }
 
 test("a token lets its user in, another one does not", async () => {

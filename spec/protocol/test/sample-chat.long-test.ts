@@ -1,4 +1,4 @@
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { afterAll, expect, test } from "vitest";
 import type { ProtocolDocument } from "../src/model.ts";
 import { FreshFolder } from "./fresh-folder.ts";
@@ -70,21 +70,25 @@ test("written and hand-written code agree, by the compiler at its strictest", as
   expect(await folder.types()).toEqual({ code: 0, output: "" });
 });
 
-test.each([
-  ["talkSubject", /property 'talkSubject' is missing/i, (text: string) => text.replace(/ {6}talkSubject:[\s\S]*?\n {6}\},\n/, "")],
-  ["ping", /'version'/, (text: string) => text.replace("({ version: 1 })", "({})")],
-  ["list", /Stored|string/, (text: string) => text.replace("guests, mark }))", "guests, mark: { any: mark } }))")],
-])("a handler that does not keep to its interface is an error of the compiler: %s", async (_, says, spoil) => {
+test("handlers that do not keep to their interfaces are errors of the compiler", async () => {
   const before = await readFile(folder.path("house.ts"), "utf8");
-  const after = spoil(before);
-  expect(after).not.toBe(before);
-  await writeFile(folder.path("house.ts"), after);
+  const spoiled = [
+    before.replace(/ {6}talkSubject:[\s\S]*?\n {6}\},\n/, ""),
+    before.replace("({ version: 1 })", "({})"),
+    before.replace("guests, mark }))", "guests, mark: { any: mark } }))"),
+  ];
+  expect(spoiled).not.toContain(before);
+  const copies = spoiled.map((text, index) => ({ path: folder.path(`spoiled-${index}.ts`), text }));
+  for (const { path, text } of copies) await writeFile(path, text);
   try {
     const { code, output } = await folder.types();
     expect(code).not.toBe(0);
-    expect(output).toMatch(says);
+    const errorsOf = (index: number) => output.split(/^(?=\S)/m).filter((error) => error.startsWith(`spoiled-${index}.ts`));
+    expect(errorsOf(0).join()).toMatch(/property 'talkSubject' is missing/i);
+    expect(errorsOf(1).join()).toMatch(/'version'/);
+    expect(errorsOf(2).join()).toMatch(/Stored|string/);
   } finally {
-    await writeFile(folder.path("house.ts"), before);
+    for (const { path } of copies) await rm(path);
   }
 });
 
