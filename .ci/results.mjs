@@ -15,6 +15,13 @@ const shorten = (text) =>
     .slice(0, LINES_SHOWN)
     .join("\n    ");
 
+/** `Map.groupBy`, which the machine's own Node.js may lack. */
+function groupBy(items, keyOf) {
+  const groups = new Map();
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+  return groups;
+}
+
 function fromVitest({ name, status, message, startTime, endTime, assertionResults }) {
   const path = relative(process.cwd(), name);
   const failed = assertionResults.filter((test) => test.status !== "passed");
@@ -26,7 +33,7 @@ function fromVitest({ name, status, message, startTime, endTime, assertionResult
 
 function fromPytest(xml) {
   const attribute = (text, name) => new RegExp(` ${name}="([^"]*)"`).exec(text)?.[1] ?? "";
-  const files = Map.groupBy(xml.split("<testcase").slice(1), (test) => attribute(test, "classname"));
+  const files = groupBy(xml.split("<testcase").slice(1), (test) => attribute(test, "classname"));
   return [...files].map(([name, tests]) => {
     const failed = tests.filter((test) => /<(failure|error|skipped)\b/.test(test));
     const failures = failed.map((test) => `${name} > ${attribute(test, "name")}\n    ${attribute(test, "message").slice(0, 1000)}`);
@@ -47,7 +54,7 @@ function printFailed(report) {
 function count(step, folder, ...reports) {
   const append = (list, line) => appendFileSync(join(folder, list), `${line}\n`);
   let [passed, failed] = [0, 0];
-  for (const runs of Map.groupBy(reports.flatMap(filesOf), ({ name }) => name).values()) {
+  for (const runs of groupBy(reports.flatMap(filesOf), ({ name }) => name).values()) {
     const [first, last] = [runs[0], runs.at(-1)];
     append("files", `${String(Math.round(first.seconds)).padStart(5)} s  ${first.path}`);
     if (last.failures.length > 0) for (const failure of last.failures) append("failures", `${step}: ${failure}`);
