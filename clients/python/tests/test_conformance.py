@@ -3,6 +3,8 @@
 import json
 import subprocess
 import sys
+import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -10,14 +12,26 @@ import pytest
 from .testing.processes import ROOT, node
 
 DRIVER = Path(__file__).resolve().parents[1] / "conformance/driver.py"
+TESTING = Path(__file__).resolve().parent / "testing"
 SCENARIOS = sorted(path.stem for path in (ROOT / "conformance/clients/scenarios").glob("*.json"))
 
 
 @pytest.fixture(scope="module")
-def verdicts() -> dict[str, dict[str, object]]:
+def driver() -> Iterator[str]:
+    """The command that starts the driver."""
+    with tempfile.TemporaryDirectory() as folder:
+        address = f"{folder}/socket"
+        command = [sys.executable, str(TESTING / "fork_server.py"), address, str(DRIVER)]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
+            assert server.stdout is not None and server.stdout.readline() == b"listening\n"
+            yield f"{sys.executable} -S {TESTING / 'fork_client.py'} {address}"
+
+
+@pytest.fixture(scope="module")
+def verdicts(driver: str) -> dict[str, dict[str, object]]:
     """The results of all scenarios. They run together, as starting the suite takes long."""
     options = ["--report", "json", "--jobs", "3", "--timeout-ms", "120000"]
-    command = [node(), "conformance/clients/main.ts", "--client", f"{sys.executable} {DRIVER}", *options]
+    command = [node(), "conformance/clients/main.ts", "--client", driver, *options]
     played = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=480)
     assert played.returncode in (0, 1), played.stderr
     return {verdict["name"]: verdict for verdict in json.loads(played.stdout)["scenarios"]}

@@ -44,8 +44,8 @@ async def test_messages_answers_and_rejections_find_each_other(gateway: GatewayP
         assert (invalid.code, invalid.details[0]["path"]) == ("INVALID_MESSAGE", "/limit")
 
 
-async def test_more_messages_than_the_limit_allows_are_paced_and_none_is_rejected(own_gateway: GatewayProcess) -> None:
-    async with GatewayClient(own_gateway.url) as client:
+async def test_more_messages_than_the_limit_allows_are_paced_and_none_is_rejected(gateway: GatewayProcess) -> None:
+    async with GatewayClient(gateway.url) as client:
         pongs = await asyncio.gather(*(client.ping(ts=number) for number in range(75)))
         assert [pong.get("clientTs") for pong in pongs] == list(range(75))
 

@@ -3,6 +3,7 @@
 import asyncio
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -29,6 +30,13 @@ PRINTED = [
 ]
 
 
+@pytest.fixture(scope="module")
+def examples_gateway() -> Iterator[GatewayProcess]:
+    """A gateway on which only the examples run, as on that of a reader."""
+    with GatewayProcess() as process:
+        yield process
+
+
 async def printed_by(program: Path) -> str:
     process = await asyncio.create_subprocess_exec(
         sys.executable, "-W", "error", str(program), stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.PIPE
@@ -53,9 +61,9 @@ def test_every_example_is_known() -> None:
 
 @pytest.mark.parametrize("number", range(len(PRINTED)))
 async def test_the_examples_run_as_they_are_and_print_what_they_say(
-    number: int, tmp_path: Path, own_gateway: GatewayProcess, concordance: ConcordanceProcess
+    number: int, tmp_path: Path, examples_gateway: GatewayProcess, concordance: ConcordanceProcess
 ) -> None:
-    program = written(tmp_path, own_gateway.url, concordance.address)[number]
+    program = written(tmp_path, examples_gateway.url, concordance.address)[number]
     assert re.fullmatch(PRINTED[number], await printed_by(program))
 
 

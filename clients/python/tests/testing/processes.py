@@ -128,7 +128,8 @@ class GatewayProcess(ServerProcess):
             time.sleep(0.05)
 
     def _is_ready(self) -> bool:
-        checks = httpx.get(f"{self.url}/ready", timeout=START_TIMEOUT).json()["checks"]
+        # There is no TLS, and loading the certificates would take longer than the request.
+        checks = httpx.get(f"{self.url}/ready", timeout=START_TIMEOUT, verify=False).json()["checks"]
         return all(check["status"] == "ok" for check in checks)
 
 

@@ -1,0 +1,32 @@
+"""Runs a script in a new process for each `fork_client.py`. Imports the SDK only once, because that takes longer than most scripts.
+
+Usage: fork_server.py SOCKET SCRIPT. It prints a line when it listens, and ends with its standard input.
+"""
+
+import importlib
+import os
+import runpy
+import select
+import socket
+import socketserver
+import sys
+
+
+class Server(socketserver.ForkingMixIn, socketserver.UnixStreamServer):
+    pass
+
+
+class Handler(socketserver.BaseRequestHandler):
+    def handle(self) -> None:
+        _, streams, _, _ = socket.recv_fds(self.request, 1, 3)
+        for number, stream in enumerate(streams):
+            os.dup2(stream, number)
+        runpy.run_path(sys.argv[2], run_name="__main__")
+        self.request.sendall(b"ok")
+
+
+importlib.import_module("diminuendo")
+with Server(sys.argv[1], Handler) as server:
+    print("listening", flush=True)
+    while sys.stdin not in select.select([server, sys.stdin], [], [])[0]:
+        server.handle_request()
