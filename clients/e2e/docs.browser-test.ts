@@ -38,23 +38,23 @@ function contrastOf(element: Element, ground: Element): number {
 
 test("the reference is readable on a phone and on a desk, light and dark, loads nothing from elsewhere, and complains of nothing", async () => {
   const gateway = await sharedGateway();
-  const browser = await useBrowser();
-  for (const colorScheme of ["light", "dark"] as const) {
+  const page = await (await useBrowser()).newPage();
+  const { requested, complaints } = watched(page);
+  for (const path of PAGES) {
+    await page.goto(`${gateway.url}/docs${path}`);
     for (const width of [360, 1280]) {
-      const page = await browser.newPage({ colorScheme, viewport: { width, height: 800 } });
-      const { requested, complaints } = watched(page);
-      for (const path of PAGES) {
-        await page.goto(`${gateway.url}/docs${path}`);
+      await page.setViewportSize({ width, height: 800 });
+      for (const colorScheme of ["light", "dark"] as const) {
+        await page.emulateMedia({ colorScheme });
         // Nothing may be wider than the window. Wide content scrolls on its own.
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
         const contrast = await page.evaluate(`(${contrastOf})(document.querySelector("main a"), document.body)`);
         expect(contrast).toBeGreaterThan(4.5);
       }
-      expect(requested.filter((url) => !url.startsWith(gateway.url) && !url.startsWith("data:"))).toEqual([]);
-      expect(complaints).toEqual([]);
-      await page.close();
     }
   }
+  expect(requested.filter((url) => !url.startsWith(gateway.url) && !url.startsWith("data:"))).toEqual([]);
+  expect(complaints).toEqual([]);
 });
 
 test("the reference is walked by keyboard: a page, its contents, a heading, a wide example", async () => {

@@ -10,13 +10,15 @@ import { runChecks } from "../runner/run-checks.ts";
 import { checkOf } from "../runner/run-trace.ts";
 import { readSpec } from "../spec/spec.ts";
 import { GatewayServer } from "../target/gateway-server.ts";
+import { OWN_CONCORDANCE, OWN_GATEWAY } from "../target/own-servers.ts";
 import { StartedTarget } from "../target/started-target.ts";
 import { parseTrace } from "../trace/parse.ts";
 import { acpPrompt, bySdk, echoTurn, session } from "./testing/conversations.ts";
 
 const MAIN = fileURLToPath(new URL("../main.ts", import.meta.url));
-const GATEWAY = [process.execPath, "server/main.ts"];
 const UUID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/i;
+
+const spec = await readSpec();
 
 let gateway: GatewayServer;
 let target: StartedTarget;
@@ -24,8 +26,8 @@ let folder: string;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "record-"));
-  gateway = await GatewayServer.start(GATEWAY, {});
-  target = await StartedTarget.start({ gateway: GATEWAY, concordance: [process.execPath, "concordance/main.ts"] });
+  gateway = await GatewayServer.start(OWN_GATEWAY, {});
+  target = await StartedTarget.start({ gateway: OWN_GATEWAY, concordance: OWN_CONCORDANCE });
 });
 
 afterAll(async () => {
@@ -55,7 +57,7 @@ async function recorded(conversation: (url: string) => Promise<void>): Promise<s
 }
 
 async function replayed(profile: string, text: string): Promise<Partial<Outcome>> {
-  const [outcome] = await runChecks(await readSpec(), target, [checkOf(parseTrace(`${profile}/recorded`, text))]);
+  const [outcome] = await runChecks(spec, target, [checkOf(parseTrace(`${profile}/recorded`, text))]);
   const { check: _, ms: __, ...rest } = outcome as Outcome;
   return rest;
 }

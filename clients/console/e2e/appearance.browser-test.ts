@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const gateway = shareGateway();
 
 /** Runs a turn up to its permission request, or to its end. Returns the session's ID. */
 async function sessionOf(client: DiminuendoClient, prompt: string, answers: boolean): Promise<string> {
@@ -20,7 +18,7 @@ async function sessionOf(client: DiminuendoClient, prompt: string, answers: bool
 }
 
 test("every page is accessible in both themes, and fits on a phone and on a desk", { timeout: 400_000 }, async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
   const finished = await sessionOf(client, "/hello Ada", true);

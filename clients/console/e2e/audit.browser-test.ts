@@ -1,15 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { DiminuendoClient, RestClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-const gateway = shareGateway();
-
 test("an auditor finds a change, sees what differs, and new entries as they are written", async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const rest = new RestClient({ url });
   const client = new DiminuendoClient({ url });
   await client.connect();

@@ -1,11 +1,9 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const gateway = shareGateway();
 
 /** Checks a page in both themes, and on a phone. */
 async function inspect(page: Page): Promise<void> {
@@ -16,7 +14,7 @@ async function inspect(page: Page): Promise<void> {
 }
 
 async function open(path: string) {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   return openConsole(await useBrowser(), `${url}/${path}`, { reducedMotion: "reduce", timezoneId: "Europe/Vienna" });
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { startRelay } from "../../testing/tcp-relay.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 
 test("a proxy that goes silent or drops the connection costs neither a message nor an event", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const proxy = await startRelay(gateway.url);
   const browser = await useBrowser();
   const { page } = await openConsole(browser, proxy.url);

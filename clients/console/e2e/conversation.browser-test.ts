@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
@@ -29,7 +30,7 @@ async function conversationOf(page: Page): Promise<string> {
 }
 
 test("two people change the queue of a session, and both see it at once", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const browser = await useBrowser();
   const ada = await openConsole(browser, gateway.url);
   await startTask(ada.page, "/hello Ada");
@@ -105,7 +106,7 @@ test("an image stays with its draft and its prompt, also when the turn is run ag
   await field.press("Enter");
   await page.getByRole("alert").waitFor();
   expect(await field.inputValue()).toBe("What is this?");
-  expect(await idsOf(gateway, "sessions")).toEqual([]);
+  await expect.poll(() => idsOf(gateway, "sessions")).toEqual([]);
   await remove.click();
   await attachImage();
   await field.press("Enter");
@@ -113,9 +114,10 @@ test("an image stays with its draft and its prompt, also when the turn is run ag
   await image.waitFor();
   await page.reload();
   await image.waitFor();
-  expect(await image.evaluate((element: HTMLImageElement) => element.naturalWidth)).toBe(1);
+  await expect.poll(() => image.evaluate((element: HTMLImageElement) => element.naturalWidth)).toBe(1);
   // Removing the file from the draft has freed its quota.
-  expect(await (await fetch(`${gateway.url}/api/v1/files/usage`)).json()).toMatchObject({ deletedBytes: 0, files: 1 });
+  const usage = async () => (await fetch(`${gateway.url}/api/v1/files/usage`)).json();
+  await expect.poll(usage).toMatchObject({ deletedBytes: 0, files: 1 });
   expect(complaints).toEqual([]);
   await gateway.kill();
   await gateway.restart();
@@ -125,11 +127,11 @@ test("an image stays with its draft and its prompt, also when the turn is run ag
   page.once("dialog", (dialog) => dialog.accept());
   await page.getByRole("button", { name: "Rewind" }).nth(1).click();
   await remove.waitFor();
-  expect(await image.count()).toBe(1);
+  await expect.poll(() => image.count()).toBe(1);
 });
 
 test("a turn that is rewound leaves the page, and its prompt can be changed", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, gateway.url);
   await page.getByLabel("Agent", { exact: true }).selectOption("echo");

@@ -2,13 +2,13 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { entriesOf } from "../../../server/features/import-export/testing/archives.ts";
 import { CLAUDE } from "../../../server/features/import-export/testing/conversations.ts";
-import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("a person checks a file, imports it, and downloads an archive with its session", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/export`, { reducedMotion: "reduce" });
   const buffer = Buffer.from(JSON.stringify([CLAUDE, "other"]));
   await page.locator("input[type=file]").setInputFiles({ name: "conversations.json", mimeType: "application/json", buffer });

@@ -1,16 +1,14 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
-
-const gateway = shareGateway();
 
 const nameOf = (page: Page) => page.getByRole("heading", { level: 1 });
 
 test("sessions are found, opened and stopped without a mouse", async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
   for (const name of ["Oldest", "Middle", "Café menu"]) {
@@ -76,7 +74,7 @@ test("sessions are found, opened and stopped without a mouse", async () => {
 });
 
 test("Alt with the arrow keys reaches each turn, also those that are too short to scroll", async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
   const { session } = await client.createSession({ agentType: "echo" });

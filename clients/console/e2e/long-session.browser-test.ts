@@ -1,27 +1,21 @@
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
 import { useBrowser } from "../../testing/browser.ts";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
+import { shareGateway } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
 
 const TURNS = 25;
 
-/** Starts a gateway with the agent that writes much. */
-async function startGateway(): Promise<GatewayProcess> {
-  const folder = await mkdtemp(join(tmpdir(), "diminuendo-agents-"));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
-  const path = join(folder, "agents.json");
-  const fast = { runtime: "acp", command: process.execPath, args: [fileURLToPath(new URL("fast-agent.ts", import.meta.url))] };
-  await writeFile(path, JSON.stringify({ fast }));
-  return GatewayProcess.start({ AGENTS_FILE: path });
-}
+const AGENTS_FILE = join(inject("runFolder"), "fast-agent.json");
+const fast = { runtime: "acp", command: process.execPath, args: [fileURLToPath(new URL("fast-agent.ts", import.meta.url))] };
+await writeFile(AGENTS_FILE, JSON.stringify({ fast }));
+const gateway = shareGateway({ AGENTS_FILE });
 
 test("a long session opens at its end, and shows the rest as people scroll up, without a jump", async () => {
-  const { url } = await startGateway();
+  const { url } = await gateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
   const { session } = await client.createSession({ agentType: "fast" });
@@ -32,10 +26,10 @@ test("a long session opens at its end, and shows the rest as people scroll up, w
   const { page, complaints } = await openConsole(await useBrowser(), url);
   let isRejected = true;
   await page.routeWebSocket(/\/ws$/, (socket) => {
-    const gateway = socket.connectToServer();
+    const server = socket.connectToServer();
     socket.onMessage((message) => {
       const { type, ref, beforeSeq } = JSON.parse(String(message));
-      if (!isRejected || type !== "get_history" || beforeSeq === undefined) gateway.send(message);
+      if (!isRejected || type !== "get_history" || beforeSeq === undefined) server.send(message);
       else socket.send(JSON.stringify({ type: "error", ref, code: "INTERNAL", message: "The disk is full." }));
     });
   });
@@ -67,7 +61,7 @@ test("a long session opens at its end, and shows the rest as people scroll up, w
 });
 
 test("a text of 2,000 words a second stays at its end, and is whole when it is done", async () => {
-  const { url } = await startGateway();
+  const { url } = await gateway();
   const { page, complaints } = await openConsole(await useBrowser(), url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("text 6000 2000");
@@ -83,7 +77,7 @@ test("a text of 2,000 words a second stays at its end, and is whole when it is d
 test("a turn of thousands of steps keeps its end on the page, and people get the rest when they scroll up", {
   timeout: 400_000,
 }, async () => {
-  const { url } = await startGateway();
+  const { url } = await gateway();
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
@@ -110,7 +104,7 @@ test("a turn of thousands of steps keeps its end on the page, and people get the
 });
 
 test("of a long output, the page has the end, and saves the whole", async () => {
-  const { url } = await startGateway();
+  const { url } = await gateway();
   const { page, complaints } = await openConsole(await useBrowser(), url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("print 100000");

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
 
 test("a hidden page notifies of a request, and a tap on the notification opens its session", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await page.getByRole("switch", { name: "Notify me when an agent needs me" }).check();

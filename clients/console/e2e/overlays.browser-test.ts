@@ -1,13 +1,12 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
+import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 import { SignInIssuer } from "./sign-in-issuer.ts";
-
-const gateway = shareGateway();
 
 /** Parts of a session's page that are not there at first, and how people get to them. */
 const OPENED: readonly [part: string, open: (page: Page) => Promise<void>][] = [
@@ -41,7 +40,7 @@ const OPENED: readonly [part: string, open: (page: Page) => Promise<void>][] = [
 ];
 
 test("questions, the queue and everything that opens over a page are accessible in both themes", { timeout: 200_000 }, async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
   const { session } = await client.createSession({ agentType: "coding-agent" });

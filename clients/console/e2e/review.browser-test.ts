@@ -1,17 +1,15 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
-
-const gateway = shareGateway();
 
 /** Answers the browser's next question for a confirmation. */
 const agree = (page: Page) => page.once("dialog", (dialog) => void dialog.accept());
 
 test("a reviewer quotes a line, restores a version, and rewinds the last turn", async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
   const { session } = await client.createSession({ agentType: "coding-agent", name: "Review" });
@@ -48,7 +46,7 @@ test("a reviewer quotes a line, restores a version, and rewinds the last turn", 
 });
 
 test("without accounts at the gateway, members are added by their user ID, once", async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings/members`);
   await page.getByText("The only owner.").waitFor();
   expect(await page.getByLabel(/^Role of/).count()).toBe(0);
@@ -66,7 +64,7 @@ test("without accounts at the gateway, members are added by their user ID, once"
 });
 
 test("settings undo a change", async () => {
-  const { url } = await gateway();
+  const { url } = await useGateway();
   const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings`);
   await page.getByRole("textbox", { name: "Key" }).fill("review");
   await page.getByRole("textbox", { name: "Value" }).fill("twice");

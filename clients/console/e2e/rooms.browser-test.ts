@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("a member creates a room with an agent, talks in it, changes it and deletes it", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   await (await gateway.connect()).ask({ type: "manage_members", action: "add", userId: "bob", role: "member" });
   const stored = async () => (await gateway.request("GET", "/api/v1/rooms/help-desk")).json();
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/rooms`, { reducedMotion: "reduce" });

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("one key finds an old message and opens its turn; the page of all results filters them", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = await gateway.connect();
   const sessionId = await client.createSession("echo", { name: "Release notes" });
   await client.join(sessionId);

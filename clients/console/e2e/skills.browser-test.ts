@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
@@ -14,7 +14,7 @@ test("a skill is uploaded as a folder, read, and switched on for the tenant and 
   await mkdir(join(folder, "scripts"), { recursive: true });
   await writeFile(join(folder, "SKILL.md"), TEXT);
   await writeFile(join(folder, "scripts", "read.sh"), "#!/bin/sh\n");
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/skills`, { reducedMotion: "reduce" });
   await page.getByText("There are no skills yet.").waitFor();
   await page.getByLabel("Upload a folder").and(page.locator("input")).setInputFiles(folder);

@@ -1,10 +1,10 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { MeasuredPage, startBrowser } from "../../../scripts/bench/browser.ts";
+import { MeasuredPage } from "../../../scripts/bench/browser.ts";
 import { ConsoleScenes } from "../../../scripts/bench/console-scenes.ts";
+import { useBrowser } from "../../testing/browser.ts";
 
 /*
  * Budgets of CPU time. `npm run bench -- console` measures the time that passes. On a busy machine, the same work takes up to
@@ -13,29 +13,27 @@ import { ConsoleScenes } from "../../../scripts/bench/console-scenes.ts";
 
 let folder: string;
 let scenes: ConsoleScenes;
-let browser: Browser;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "diminuendo-console-"));
-  [scenes, browser] = await Promise.all([ConsoleScenes.start(folder), startBrowser()]);
+  scenes = await ConsoleScenes.start(folder);
 });
 
 afterAll(async () => {
-  await browser?.close();
   await scenes?.end();
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
 test("a session of 10,000 events opens within two seconds of CPU time", async () => {
   const sessionId = await scenes.history(10_000);
-  const page = await MeasuredPage.open(browser);
+  const page = await MeasuredPage.open(await useBrowser());
   await page.load(`${scenes.url}/s/${sessionId}`, ".turn:last-child.finished");
   expect(await page.cpuMs()).toBeLessThan(2000);
 });
 
 test("while an agent writes 1,000 tokens a second, no frame takes more than 50 ms", async () => {
   const sessionId = await scenes.createSession();
-  const page = await MeasuredPage.open(browser);
+  const page = await MeasuredPage.open(await useBrowser());
   await page.load(`${scenes.url}/s/${sessionId}`, ".composer");
   // The browser compiles the code for texts first. On a busy machine, this frame also has the text of a second.
   await scenes.run(sessionId, { tokens: 500, perSecond: 1000 });
@@ -47,7 +45,7 @@ test("while an agent writes 1,000 tokens a second, no frame takes more than 50 m
 
 test("a page that stays open while its session grows does not need more and more memory", { timeout: 400_000 }, async () => {
   const sessionId = await scenes.createSession();
-  const page = await MeasuredPage.open(browser);
+  const page = await MeasuredPage.open(await useBrowser());
   await page.load(`${scenes.url}/s/${sessionId}`, ".composer");
   let calls = 0;
   /** Runs turns with 1,000 events each, until the page shows the last one. */

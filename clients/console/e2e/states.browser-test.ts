@@ -1,12 +1,12 @@
 import type { WebSocketRoute } from "playwright-core";
 import { expect, test } from "vitest";
 import { ConfigClient, DiminuendoClient } from "#sdk";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
 
 test("a page shows its frame at once, grey lines while the gateway does not answer, and then tasks to try", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const { page } = await openConsole(await useBrowser(), gateway.url);
   const silent: WebSocketRoute[] = [];
   let isSilent = true;
@@ -31,7 +31,7 @@ test("a page shows its frame at once, grey lines while the gateway does not answ
 });
 
 test("a part of a conversation that cannot be drawn shows its raw text, and the rest of the page works", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const client = new DiminuendoClient({ url: gateway.url });
   await client.connect();
   const { session } = await client.createSession({ agentType: "coding-agent" });
@@ -53,7 +53,7 @@ test("a part of a conversation that cannot be drawn shows its raw text, and the 
 });
 
 test("an agent that is chosen before the stored preferences have arrived stays chosen, and is stored", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const otherDevice = new ConfigClient({ url: gateway.url });
   const stored = { scope: "user", key: "console.agent" } as const;
   await otherDevice.set({ ...stored, value: "coding-agent" });
@@ -73,7 +73,7 @@ test("an agent that is chosen before the stored preferences have arrived stays c
 });
 
 test("an answer that is given without a connection reaches the agent when there is one", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const { page } = await openConsole(await useBrowser(), gateway.url);
   await page.getByRole("textbox", { name: "Describe a task" }).fill("/hello Ada");
   await page.keyboard.press("Enter");

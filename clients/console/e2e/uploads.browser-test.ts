@@ -1,13 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("an owner uploads files with progress, downloads and links one, deletes and restores it, and sets the quota", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/files`, { reducedMotion: "reduce" });
   await page.getByText("There are no files yet.").waitFor();
   const large = { name: "recording.bin", mimeType: "application/octet-stream", buffer: randomBytes(2 * 1024 * 1024) };

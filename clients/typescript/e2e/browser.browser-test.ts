@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 
@@ -51,14 +52,14 @@ const runTurn = (page: Page, text: string) =>
   page.evaluate((given) => (globalThis as unknown as { inPage: InPage }).inPage.runTurn(given), text);
 
 test("a page in a browser runs a turn through the SDK as it is", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const page = await openPage();
   await join(page, gateway.url);
   expect(await runTurn(page, "Hello from a page, ü and 👋")).toBe("Hello from a page, ü and 👋");
 });
 
 test("a page follows the configuration that another client of it writes", async () => {
-  const gateway = await GatewayProcess.start();
+  const gateway = await useGateway();
   const page = await openPage();
   const values = ["dark", "light", "ü and 👋"];
   const told = await page.evaluate(
