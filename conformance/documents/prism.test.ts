@@ -3,13 +3,13 @@ import { readFileSync } from "node:fs";
 import { createServer, request as httpRequest } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { ENDPOINTS, type EndpointRequest, endpointNamed, exampleRequest } from "../../server/test/endpoints/endpoints.ts";
 import type { RequestValues } from "../../server/test/endpoints/fixture.ts";
 import { shareTenants } from "../../server/test/endpoints/share-tenants.ts";
 import type { TestTenant } from "../../server/test/endpoints/test-tenant.ts";
 import { GENERATED } from "./testing/commands.ts";
-import { KEY, startGateway, startNode, startPrism } from "./testing/processes.ts";
+import { KEY, startNode, startPrism } from "./testing/processes.ts";
 import { RestClient } from "./testing/rest-client.ts";
 
 /** Requests for answers that the examples do not lead to. Their values replace those of a request that succeeds. */
@@ -24,6 +24,28 @@ const VARIANTS: [status: number, key: string, values: RequestValues][] = [
 
 const tenantFor = shareTenants();
 
+/** Prism takes seconds to read the gateway's document, so the tests share it. It forwards requests to `target`. */
+let gatewayPrism: string;
+let target: string;
+
+beforeAll(async () => {
+  const upstream = createServer((request, response) => {
+    const { url, method, headers } = request;
+    request.pipe(
+      httpRequest(target + url, { method, headers }, (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 0, answer.headers))),
+    );
+  }).listen(0, "127.0.0.1");
+  await once(upstream, "listening");
+  let endPrism = async () => {};
+  gatewayPrism = await startPrism("gateway.json", `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`, (end) => {
+    endPrism = end;
+  });
+  return async () => {
+    upstream.close().closeAllConnections();
+    await endPrism();
+  };
+});
+
 /** Returns the endpoints of a document with their success statuses. */
 function endpointsOf(document: string): string[] {
   const { paths } = JSON.parse(readFileSync(join(GENERATED, "openapi", document), "utf8")) as {
@@ -37,28 +59,15 @@ function unproven(document: string, { answered }: RestClient): string[] {
   return endpointsOf(document).filter((endpoint) => ![200, 201, 202, 204].some((status) => answered.has(`${endpoint} ${status}`)));
 }
 
-/** Starts Prism. Returns a function that sends the request of a tenant through it to the tenant's gateway, and returns the status. */
-async function startProxy(): Promise<(tenant: TestTenant, request: EndpointRequest) => Promise<number>> {
-  let gateway = "";
-  const upstream = createServer((request, response) => {
-    const { url, method, headers } = request;
-    request.pipe(
-      httpRequest(gateway + url, { method, headers }, (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 0, answer.headers))),
-    );
-  }).listen(0, "127.0.0.1");
-  await once(upstream, "listening");
-  onTestFinished(() => upstream.close().closeAllConnections());
-  const prism = await startPrism("gateway.json", `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`);
-  return async (tenant, request) => {
-    gateway = tenant.gateway.url;
-    const { status, headers } = await tenant.send(request, prism);
-    expect(headers.get("sl-violations"), request.endpoint.key).toBeNull();
-    return status;
-  };
+/** Sends the request of a tenant through Prism to the tenant's gateway. Returns the status. */
+async function send(tenant: TestTenant, request: EndpointRequest): Promise<number> {
+  target = tenant.gateway.url;
+  const { status, headers } = await tenant.send(request, gatewayPrism);
+  expect(headers.get("sl-violations"), request.endpoint.key).toBeNull();
+  return status;
 }
 
 test("the gateway keeps its OpenAPI document on every endpoint, in success and in error", async () => {
-  const send = await startProxy();
   // Prism cannot read forms whose parts may be repeated.
   for (const endpoint of ENDPOINTS.filter(({ takesFiles }) => !takesFiles)) {
     const { key, parameters, responses } = endpoint;
@@ -140,10 +149,11 @@ test("a node of Concordance keeps its OpenAPI document on every endpoint, in suc
 });
 
 test("Prism rejects requests and responses that violate the document", async () => {
-  const { gateway, concordance } = await startGateway();
-  const rest = new RestClient(await startPrism("gateway.json", gateway), { authorization: "Bearer anyone" });
+  target = (await tenantFor()).gateway.url;
+  const rest = new RestClient(gatewayPrism, { authorization: "Bearer anyone" });
   await expect(rest.call("POST /api/v1/sessions", [], { body: { agentType: 1 } })).rejects.toThrow("violates the document");
   // Use a server that does not match the document.
-  const other = new RestClient(await startPrism("gateway.json", concordance), { authorization: `Bearer ${KEY}` });
+  target = await startNode("n1", ["--bootstrap"]);
+  const other = new RestClient(gatewayPrism, { authorization: `Bearer ${KEY}` });
   await expect(other.call("GET /health")).rejects.toThrow("violates the document");
 });

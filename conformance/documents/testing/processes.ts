@@ -25,28 +25,36 @@ export async function startNode(name: string, begin: readonly string[]): Promise
   const args = ["--node-id", name, "--listen", "127.0.0.1:0", "--data-dir", await temporaryFolder(), "--log-level", "warn"];
   // Timeouts long enough that a busy machine does not cause elections.
   const patience = ["--election-ms", "1500", "--heartbeat-ms", "100"];
-  return started([join(ROOT, "concordance/main.ts"), ...args, ...patience, ...begin], {}, /listens on (http:\/\/\S+)/);
+  return started([join(ROOT, "concordance/serve.js"), ...args, ...patience, ...begin], {}, /listens on (http:\/\/\S+)/);
 }
 
-/** Starts Prism as a proxy that rejects requests and responses that violate the document. It is killed when the test ends. */
-export async function startPrism(document: string, upstream: string): Promise<string> {
+/** Takes the function that kills a process. */
+type OnEnd = (end: () => Promise<void>) => void;
+
+/** Starts Prism as a proxy that rejects requests and responses that violate the document. By default it is killed when the test ends. */
+export async function startPrism(document: string, upstream: string, onEnd: OnEnd = onTestFinished): Promise<string> {
   const port = String(await freePort());
   const script = join(HERE, "node_modules/@stoplight/prism-cli/dist/index.js");
   const args = ["proxy", join(GENERATED, "openapi", document), upstream, "--errors", "--host", "127.0.0.1", "--port", port];
-  await started([script, ...args], { NO_COLOR: "1" }, /(Prism is listening)/);
+  await started([script, ...args], { NO_COLOR: "1" }, /(Prism is listening)/, onEnd);
   return `http://127.0.0.1:${port}`;
 }
 
 /**
- * Starts a script and waits until it prints its address. It is killed when the test ends. @throws Error with its output if it
+ * Starts a script and waits until it prints its address. By default it is killed when the test ends. @throws Error with its output if it
  * exits first
  */
-async function started(args: readonly string[], env: Readonly<Record<string, string>>, listens: RegExp): Promise<string> {
+async function started(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  listens: RegExp,
+  onEnd: OnEnd = onTestFinished,
+): Promise<string> {
   const child = spawn(process.execPath, [...args], {
     env: { PATH: process.env["PATH"], HOME: process.env["HOME"], ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });
-  onTestFinished(() => ended(child));
+  onEnd(() => ended(child));
   return new Promise((resolve, reject) => {
     let output = "";
     const read = (chunk: Buffer) => {
