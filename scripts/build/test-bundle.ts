@@ -43,14 +43,16 @@ export async function bundleForTests(folder: URL): Promise<void> {
       ? withBundledPrograms(code, id, folder).replaceAll("import.meta.url", JSON.stringify(pathToFileURL(id).href))
       : null;
   const write = async (paths: readonly string[]) => {
-    await using bundle = await rolldown({
+    const bundle = await rolldown({
       input: Object.fromEntries(paths.map((path) => [nameOf(path), join(ROOT, path)])),
       platform: "node",
       external: isExternal,
       plugins: [{ name: "locations", transform: locate }],
     });
     const names = { entryFileNames: "[name].bundle.js", chunkFileNames: "[name].js" };
-    return (await bundle.write({ dir, ...names, codeSplitting: paths.length > 1 })).output;
+    const { output } = await bundle.write({ dir, ...names, codeSplitting: paths.length > 1 });
+    await bundle.close();
+    return output;
   };
   const output = await write(programs);
   for (const client of CLIENTS) output.push(...(await write([client])));
