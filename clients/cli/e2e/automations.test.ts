@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
+import { gatewayOfTest } from "../../testing/new-tenants.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 
 async function run(...args: readonly string[]): Promise<CommandResult> {

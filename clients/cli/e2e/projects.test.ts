@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
-import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
+import { gatewayOfTest } from "../../testing/new-tenants.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 test("a session of a project has the project's agent, else the gateway's default", async () => {

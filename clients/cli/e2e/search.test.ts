@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
+import { gatewayOfTest } from "../../testing/new-tenants.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 
 async function run(...args: readonly string[]): Promise<CommandResult> {

@@ -2,7 +2,7 @@ import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
-import { gatewayOfTest } from "../../testing/tenant-per-test.ts";
+import { gatewayOfTest } from "../../testing/new-tenants.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 test("a folder becomes a skill that agents get where it is enabled", async () => {
