@@ -130,6 +130,7 @@ export class Cluster implements Gateways {
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
     this.every(CHECK_COPIES_MS, "checking the local copies failed", () => this.storage.verifyCopies());
     this.every(CHECK_COPIES_MS, "comparing failed transactions failed", () => this.#failures.run());
+    this.every(TIDY_MS, "vacuuming the copy of the platform failed", () => this.changes.paused(() => this.storage.copies.vacuumIfDue()));
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
     void this.adoption.start();

@@ -61,6 +61,7 @@ export class LocalCopies {
   #dropped = new Set<string>();
   readonly #tenantIds = new Set<string>();
   #loadedAt = 0;
+  #isVacuumDue = false;
 
   constructor(id: string, local: CopiesTarget, log: Logger) {
     this.#id = id;
@@ -100,10 +101,19 @@ export class LocalCopies {
   /** Returns the content of a copy for a snapshot; null only if its tenant was purged. @throws StorageError if it is missing or damaged */
   async serialize(tenantId: string): Promise<Uint8Array | null> {
     if (this.#dropped.has(tenantId)) return null;
+    // The content includes free pages.
+    if (tenantId === "") await this.vacuumIfDue();
     const database = databaseOf(tenantId);
     const content = await this.#local.write("serialize", { database });
     if (content === null) throw damagedCopy(labelOf(database), "is missing");
     return content;
+  }
+
+  /** Repeats a vacuum of the platform that has failed. Call it while no entry is applied. */
+  async vacuumIfDue(): Promise<void> {
+    if (!this.#isVacuumDue) return;
+    await this.#local.write("vacuum", { database: { kind: "platform" } });
+    this.#isVacuumDue = false;
   }
 
   /** Whether the copies lack one of some migrations. */
@@ -178,6 +188,10 @@ export class LocalCopies {
         this.#tenantIds.delete(entry.tenantId);
         this.changedAt.set(entry.tenantId, number);
         return this.#local.dropTenant(entry.tenantId);
+      case "vacuum":
+        this.#isVacuumDue = true;
+        // A full disk must not stop the log.
+        return this.vacuumIfDue().catch((error: unknown) => this.#log.warn({ error }, "vacuuming the copy of the platform failed"));
       default:
         return null;
     }

@@ -12,7 +12,9 @@ export type Entry =
   /** The migrations of a gateway's version. All gateways apply those that are new, so that all copies have the same tables. */
   | { kind: "schema"; steps: SchemaSteps }
   /** Removes the copies of a tenant. Later transactions of it fail. */
-  | { kind: "drop"; tenantId: string };
+  | { kind: "drop"; tenantId: string }
+  /** Rewrites the copy of the platform, so that its files hold nothing that was deleted before. */
+  | { kind: "vacuum" };
 
 /** A row of the table `changes`. */
 export interface StoredChange {

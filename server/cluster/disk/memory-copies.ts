@@ -54,7 +54,7 @@ export class MemoryCopies {
   async #write(call: keyof WriterCalls, request: never): Promise<unknown> {
     if (call === "transact") return this.#transact((request as WriterCalls["transact"]["request"]).changes);
     if (call === "transactAndRead") return this.#transactAndRead(request);
-    if (call === "useSchema" || call === "serialize") await this.writeBack();
+    if (call === "useSchema" || call === "serialize" || call === "vacuum") await this.writeBack();
     return this.#options.write(call, request);
   }
 

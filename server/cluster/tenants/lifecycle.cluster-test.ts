@@ -85,10 +85,24 @@ test("a purge whose gateway leaves is completed by another, and leaves nothing i
     .poll(async () => (await b.operator("GET", "tenants/acme")).body.purge)
     .toEqual({ step: "journal", error: expect.any(String) });
   await a.close();
+
+  // A gateway starts at the worst moment: after the running ones have cleaned their copies, and from the snapshot with the tenant.
+  const [cleaned, started] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const compact = b.cluster.compact.bind(b.cluster);
+  b.cluster.compact = () => {
+    cleaned.resolve();
+    return started.promise.then(compact);
+  };
   storage.emptyWal = emptyWal;
-  const others = [b, await start({ dataDir: a.dataDir })];
+  await cleaned.promise;
+  const late = await start({ dataDir: a.dataDir });
+  const others = [b, late];
+  started.resolve();
   await whenPurged(b.operator, "acme");
 
+  // Its free pages must not get into a later snapshot.
+  expect(await late.operator("POST", "tenants", { id: "later", name: "Later" })).toMatchObject({ status: 201 });
+  await late.cluster.compact();
   others.push(await start({ dataDir: c.dataDir }));
   expect(await tablesWith(cluster, MARKER)).toEqual([]);
   const rows = ["log", "snapshots", "claims", "takeovers"].map((table) => `SELECT '${table}' FROM ${table} WHERE tenant_id = 'acme'`);

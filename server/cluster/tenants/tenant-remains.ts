@@ -20,18 +20,24 @@ export class TenantRemains implements PurgeStep {
     this.#cluster = cluster;
     this.#cleanAllGateways = onAllGateways(cluster, "purge.copies", async () => {
       await this.removeSearchIndexes();
-      await cluster.storage.vacuum({ kind: "platform" });
+      await cluster.storage.local.write("vacuum", { database: { kind: "platform" } });
     });
   }
 
   async run(tenantId: string): Promise<void> {
     const cluster = this.#cluster;
-    const { database, logs, storage } = cluster;
+    const { changes, database, logs, membership, storage } = cluster;
     const found = await database.query<{ id: string }>("SELECT log_id AS id FROM log WHERE tenant_id = $1 GROUP BY log_id", [tenantId]);
     for (let at = 0; at < found.length; at += LOGS_AT_ONCE) await logs.remove(found.slice(at, at + LOGS_AT_ONCE).map(({ id }) => id));
     for (const table of ["claims", "takeovers"]) await database.query(`DELETE FROM ${table} WHERE tenant_id = $1`, [tenantId]);
     await cluster.removeIncomingOfGone();
+    // A gateway that has just joined may have seen the registry, and kept its search index.
+    const askedAt = performance.now();
+    await membership.refresh();
+    if (membership.confirmedAt < askedAt) throw new Error("The list of gateways could not be read.");
     await this.#cleanAllGateways(null);
+    // For gateways that join from now on: they load the old snapshot, and repeat the deletions.
+    await changes.append({ kind: "vacuum" });
     // Makes the next snapshot include the platform, also if one was stored since its last change.
     await storage.transact({ kind: "platform" }, [TOUCH_TENANTS]);
     await cluster.compact();

@@ -5,7 +5,16 @@ import { type DatabasePool, labelOf } from "./database-pool.ts";
 import type { WriterCalls } from "./requests.ts";
 
 /** Names of the writer's calls that do not involve the write-ahead log. */
-export type DatabaseCall = "transact" | "transactAndRead" | "useSchema" | "trySchema" | "serialize" | "adopt" | "verify" | "remove";
+export type DatabaseCall =
+  | "transact"
+  | "transactAndRead"
+  | "useSchema"
+  | "trySchema"
+  | "serialize"
+  | "adopt"
+  | "verify"
+  | "vacuum"
+  | "remove";
 
 export type DatabaseCalls = { [Name in DatabaseCall]: (request: WriterCalls[Name]["request"]) => WriterCalls[Name]["result"] };
 
@@ -32,6 +41,10 @@ export function databaseCalls(pool: DatabasePool): DatabaseCalls {
     adopt: ({ database }) => pool.adopt(database),
     verify({ databases }) {
       for (const database of databases) pool.verify(database);
+      return null;
+    },
+    vacuum({ database }) {
+      pool.get(database).vacuum();
       return null;
     },
     remove({ databases }) {

@@ -105,10 +105,6 @@ serveCalls<WriterCalls>(
       for (const database of databases) pool.release(database);
       return null;
     },
-    vacuum({ database }: WriterCalls["vacuum"]["request"]) {
-      pool.get(database).vacuum();
-      return null;
-    },
     removeCopy({ position, sessionId }: WriterCalls["removeCopy"]["request"]) {
       applier.ingest(position);
       applier.removeCopy(sessionId);
