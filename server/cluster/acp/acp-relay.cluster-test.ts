@@ -101,6 +101,8 @@ test("a relayed client keeps its identity, receives a long replay, and resumes a
   const turn = await agents.next();
   await raw.result("logout");
   expect(await left).toBe("INVALID_STATE");
+  // At once, because a connection has only `authenticateTimeout` for it. That does not open the session again.
+  await raw.result("authenticate", { methodId: "token", _meta: { token: ADA } });
   const heard = raw.heard.length;
   const piece = "word ".repeat(20_000);
   const pieces = Math.ceil((1.2 * LIMITS.sendBufferBytes) / piece.length);
@@ -112,10 +114,9 @@ test("a relayed client keeps its identity, receives a long replay, and resumes a
 
   const editor = await OfficialClient.connect(a.url, { token: ADA });
   await editor.agent.request(session.load, opening(sessionId));
-  await expect.poll(() => editor.said(sessionId).replaceAll("\n", "").length).toBe(pieces * piece.length);
+  await expect.poll(() => editor.said(sessionId).replaceAll("\n", "").length, { interval: 250 }).toBe(pieces * piece.length);
   expect(raw.heard).toHaveLength(heard);
 
-  await raw.result("authenticate", { methodId: "token", _meta: { token: ADA } });
   const { _meta: cursor } = (await raw.result("session/resume", opening(sessionId))) as { _meta: { epoch: string; lastSeq: number } };
   // Has used the owner, but has nothing open there.
   const bystander = await RawClient.initialized(a.url, { token: ADA });

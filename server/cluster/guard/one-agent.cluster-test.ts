@@ -199,22 +199,32 @@ onLinux("a gateway that restarts in time continues the turns in its agent host, 
   expect(await statesOf(hosted.pids)).toEqual(["ended", "ended"]);
 });
 
-onLinux.each(["the next gateway on its folder", "another gateway on its machine"])(
-  "agents whose gateway was killed with its agent host and both guards are ended by %s",
-  async (ender) => {
+/** Kills a gateway with its agent host and both guards, so that none of them can end its agents. */
+async function killWithGuards(gateway: GatewayProcess, pids: readonly number[]): Promise<void> {
+  const host = await childOf(gateway.pid, "host-entry");
+  const guards = await Promise.all([gateway.pid, host].map((pid) => childOf(pid, "guard-entry")));
+  const all = [...guards, host, gateway.pid];
+  for (const pid of all.toReversed()) process.kill(pid, "SIGSTOP");
+  await untilAll(all, "held");
+  for (const pid of all) process.kill(pid, "SIGKILL");
+  await gateway.ended();
+  expect(await statesOf(pids)).toEqual(["running", "running", "running", "running"]);
+}
+
+onLinux(
+  "agents that have lost their gateway, host and guards are ended by the next gateway on its folder, or another on its machine",
+  async () => {
     const { cluster, gateway, pids } = await startVictim(600_000);
-    const isRestarted = ender.includes("folder");
-    if (!isRestarted) await cluster.spawn();
-    const host = await childOf(gateway.pid, "host-entry");
-    const guards = await Promise.all([gateway.pid, host].map((pid) => childOf(pid, "guard-entry")));
-    const all = [...guards, host, gateway.pid];
-    for (const pid of all.toReversed()) process.kill(pid, "SIGSTOP");
-    await untilAll(all, "held");
-    for (const pid of all) process.kill(pid, "SIGKILL");
-    await gateway.ended();
-    expect(await statesOf(pids)).toEqual(["running", "running", "running", "running"]);
-    await (isRestarted ? gateway.restart() : cluster.declareGone(gateway));
+    await killWithGuards(gateway, pids);
+    await gateway.restart();
     await untilAll(pids, "ended");
+
+    const [inside, hosted] = await Promise.all([startWork(cluster, gateway, "inside"), startWork(cluster, gateway, "hosted")]);
+    await cluster.spawn();
+    const later = [...inside.pids, ...hosted.pids];
+    await killWithGuards(gateway, later);
+    await cluster.declareGone(gateway);
+    await untilAll(later, "ended");
   },
 );
 
