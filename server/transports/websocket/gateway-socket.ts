@@ -47,15 +47,16 @@ export class GatewaySocket extends WebSocket {
   }
 }
 
-/** Options of a `WebSocketServer` whose sockets carry the gateway's protocol. */
-export const SOCKET_OPTIONS = {
+/** Options of the WebSockets of all protocols. */
+export const COMMON_SOCKET_OPTIONS = {
   clientTracking: false,
   perMessageDeflate: false,
-  maxPayload: LIMITS.frameBytes,
-  // The pipeline checks UTF-8, so that invalid text fails its message and not the connection.
+  // The protocols check UTF-8, so that invalid text fails its message and not the connection.
   skipUTF8Validation: true,
-  WebSocket: GatewaySocket,
 };
+
+/** Options of a `WebSocketServer` whose sockets carry the gateway's protocol. */
+export const SOCKET_OPTIONS = { ...COMMON_SOCKET_OPTIONS, maxPayload: LIMITS.frameBytes, WebSocket: GatewaySocket };
 
 function onMessage(this: WebSocket, frame: unknown, isBinary: boolean): void {
   const socket = this as GatewaySocket;

@@ -8,6 +8,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { refuseSocket } from "../http/unroutable.ts";
+import { COMMON_SOCKET_OPTIONS } from "./gateway-socket.ts";
 import { negotiate } from "./negotiation.ts";
 import { refuseHandshake, refuseUpgrade } from "./refuse-upgrade.ts";
 
@@ -57,12 +58,9 @@ function addRoute(app: FastifyInstance, endpoint: WebSocketEndpoint, log: Logger
   const source = new EventEmitter();
   const accepted = new WeakMap<IncomingMessage, AcceptedUpgrade & { readonly request: FastifyRequest; release(): void }>();
   const options: ServerOptions = {
+    ...COMMON_SOCKET_OPTIONS,
     ...endpoint.socketOptions,
     server: source as Server,
-    clientTracking: false,
-    perMessageDeflate: false,
-    // The protocols check UTF-8, so that invalid text fails its message and not the connection.
-    skipUTF8Validation: true,
     handleProtocols: (offered) => negotiate(offered).subprotocol ?? false,
   };
   app.register(async (scope) => {
