@@ -31,10 +31,8 @@ test.each(WIRE)("%s has a minimal and a full example, and at least two that are 
 });
 
 test("the name of an example says what it is, and its file is small and formatted", () => {
-  const wrong = EXAMPLES.filter(
-    ({ name, text }) =>
-      !/^(in)?valid(-[a-z0-9]+)+$/.test(name) || text !== `${JSON.stringify(JSON.parse(text), null, 2)}\n` || text.length > LARGEST_EXAMPLE,
-  );
+  const isTidy = (text: string) => text === `${JSON.stringify(JSON.parse(text), null, 2)}\n` && text.length <= LARGEST_EXAMPLE;
+  const wrong = EXAMPLES.filter(({ name, files }) => !/^(in)?valid(-[a-z0-9]+)+$/.test(name) || !files.every(isTidy));
   expect(wrong.map(({ protocol, type, name }) => `${protocol} ${type}/${name}`)).toEqual([]);
 });
 

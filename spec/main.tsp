@@ -27,15 +27,15 @@ import "./gateway/agent-host.tsp";
 import "./gateway/archive.tsp";
 import "./gateway/notifications.tsp";
 import "./gateway/rooms.tsp";
+import "./gateway/journal/session-entries.tsp";
+import "./gateway/journal/entries.tsp";
+import "./gateway/journal/sign-in-entries.tsp";
 import "./gateway/invitations/entries.tsp";
 import "./gateway/journal/audit.tsp";
 import "./gateway/journal/configuration-entries.tsp";
-import "./gateway/journal/entries.tsp";
 import "./gateway/journal/file-entries.tsp";
 import "./gateway/journal/journal.tsp";
 import "./gateway/journal/notification-entries.tsp";
-import "./gateway/journal/session-entries.tsp";
-import "./gateway/journal/sign-in-entries.tsp";
 import "./rest/conventions.tsp";
 import "./rest/sessions.tsp";
 import "./rest/activity.tsp";
@@ -114,35 +114,6 @@ using TypeSpec.JsonSchema;
  */
 @service(#{ title: "Diminuendo gateway" })
 @info(#{ version: "1.0.0", license: #{ name: "MIT", identifier: "MIT" }, contact: #{ name: "Diminuendo" } })
-// Decorators apply from the bottom up: the last tag here is the first one in the OpenAPI document.
-@tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required." })
-@tagMetadata("Invitations", #{ description: "Invitations to become a member of the tenant." })
-@tagMetadata("Gateways", #{ description: "The gateways that serve the same data, what they own, and their takeovers." })
-@tagMetadata("Flags", #{ description: "Switches that operators turn on for a share of the tenants." })
-@tagMetadata("Tenants", #{ description: "Tenants, as the operators of the gateway manage them." })
-@tagMetadata("Jobs", #{ description: "Work that the gateway does in the background." })
-@tagMetadata("Export and import", #{ description: "Archives of a tenant or of sessions, and conversations from other products." })
-@tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns." })
-@tagMetadata("Credentials", #{ description: "Keys, tokens and passwords for agents and integrations." })
-@tagMetadata("Sign-in providers", #{ description: "Single sign-on (SSO) with OpenID Connect providers." })
-@tagMetadata("GitHub", #{ description: "Repositories, issues and pull requests of GitHub, with the token of the tenant." })
-@tagMetadata("Webhooks", #{ description: "Endpoints that receive entries of the journal." })
-@tagMetadata("Integrations", #{ description: "Connections to other services, such as GitHub." })
-@tagMetadata("Roles", #{ description: "Predefined and custom roles." })
-@tagMetadata("API keys", #{ description: "Keys by which programs act for a member." })
-@tagMetadata("Journal", #{ description: "The record of everything that happened in the tenant, and its audit." })
-@tagMetadata("Projects", #{ description: "Projects group sessions." })
-@tagMetadata("Settings", #{ description: "Settings that apply to the whole tenant." })
-@tagMetadata("Me", #{ description: "The authenticated user: identity, preferences and devices." })
-@tagMetadata("Notifications", #{ description: "The caller's inbox, and how the gateway reaches them elsewhere." })
-@tagMetadata("Automations", #{ description: "Work that agents do by a schedule, at an event, or on request." })
-@tagMetadata("Rooms", #{ description: "Realtime events for people's own applications, such as chats, dashboards and games." })
-@tagMetadata("Skills", #{ description: "Folders with instructions that agents follow when a task needs them." })
-@tagMetadata("Search", #{ description: "Search in sessions, messages, files, skills, automations, settings and the journal." })
-@tagMetadata("Agents", #{ description: "The agent catalogue: agents that sessions can be created with." })
-@tagMetadata("Files", #{ description: "Uploaded files, which can be sent with prompts." })
-@tagMetadata("Session files", #{ description: "Files of a session's workspace and their stored versions." })
-@tagMetadata("Sessions", #{ description: "Sessions, their conversations and their event logs." })
 @server("http://127.0.0.1:8080", "Local gateway")
 @useAuth(BearerAuth)
 @jsonSchema

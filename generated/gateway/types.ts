@@ -3077,6 +3077,85 @@ export interface JournalData {
   /** An invitation was deleted before anybody accepted it. */
   "invitation.deleted": {
   };
+  /** A setting of the tenant was changed. */
+  "setting.changed": ConfigurationData;
+  /** A setting of the tenant was deleted. */
+  "setting.deleted": ConfigurationData;
+  /** A project was created or changed. */
+  "project.changed": ConfigurationData;
+  /** A project was deleted. */
+  "project.deleted": ConfigurationData;
+  /** A skill was uploaded, replaced, or enabled or disabled for the tenant. */
+  "skill.changed": ConfigurationData;
+  /** A skill was deleted. */
+  "skill.deleted": ConfigurationData;
+  /** A device was registered or changed. */
+  "device.changed": ConfigurationData;
+  /** A device was deleted. */
+  "device.deleted": ConfigurationData;
+  /** Another entry was changed, for example a preference. */
+  "configuration.changed": ConfigurationData;
+  /** Another entry was deleted, or has expired. */
+  "configuration.deleted": ConfigurationData;
+  /** Changes are missing: the configuration store had removed them before the gateway could record them. */
+  "configuration.skipped": {
+    /** Revision of the last change that was recorded. */
+    afterRevision: Count;
+    /** Revision of the last change that is missing. */
+    untilRevision: Count;
+  };
+  /** A file was uploaded. */
+  "file.uploaded": {
+    mimeType: string;
+    /** Size in bytes. */
+    size: Count;
+    hash: ContentHash;
+  };
+  /** An uploaded file was deleted. */
+  "file.deleted": {
+  };
+  /** A deleted file was restored. */
+  "file.restored": {
+  };
+  /** A deleted file was removed permanently, or a file has expired. */
+  "file.purged": {
+  };
+  /** A link to a file was signed. */
+  "file.signed": {
+    /** Time at which the link stops working. */
+    expiresAt: Instant;
+  };
+  /** A turn was charged. */
+  "credits.spent": {
+    turnId: TurnId;
+    amount: Decimal;
+  };
+  /**
+   * A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a
+   * flood of them does not fill the disk.
+   */
+  "access.denied": {
+    /** Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`. */
+    action: string;
+    /** Number of attempts. */
+    count: Count;
+  };
+  /** A person was notified. The subject is the person, `members/{userId}`. */
+  "notification.created": NotificationData;
+  /** A person has read or archived a notification. The subject is the person, `members/{userId}`. */
+  "notification.read": NotificationData;
+  /** A person has marked all notifications as read. The subject is the person, `members/{userId}`. */
+  "notification.all_read": {
+  };
+  /** Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`. */
+  "notification.closed": {
+    /** Identifies the notifications: for a request of an agent, its `requestId`. */
+    key: string;
+  };
+  /** A room was created or changed, or a user was invited to it or removed from it. */
+  "room.changed": ConfigurationData;
+  /** A room was deleted. */
+  "room.deleted": ConfigurationData;
   /** An API key was created. */
   "api_key.created": {
   };
@@ -3098,6 +3177,12 @@ export interface JournalData {
   /** A role was deleted. */
   "role.deleted": {
   };
+  /** A job has failed permanently, although the gateway has tried it again. */
+  "job.dead": JobEntryData;
+  /** A job was cancelled by a user. */
+  "job.cancelled": JobEntryData;
+  /** A user lets a job, or all dead jobs of a type, run again. */
+  "job.retried": JobEntryData;
   /** A single sign-on provider was created. */
   "sign_in_provider.created": {
   };
@@ -3155,10 +3240,18 @@ export interface JournalData {
   /** A webhook was deleted. */
   "webhook.deleted": {
   };
-  /** A room was created or changed, or a user was invited to it or removed from it. */
-  "room.changed": ConfigurationData;
-  /** A room was deleted. */
-  "room.deleted": ConfigurationData;
+  /** Credits were granted. The subject is `billing/balance`. */
+  "credits.granted": {
+    amount: Decimal;
+  };
+  /** The budget was changed. The subject is `billing/budget`. */
+  "budget.changed": {
+  };
+  /** A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member. */
+  "budget.exceeded": {
+    /** Period of the limit. */
+    period: "day" | "month";
+  };
   /** An automation was created. */
   "automation.created": {
   };
@@ -3197,81 +3290,6 @@ export interface JournalData {
   };
   /** A run was cancelled. */
   "automation_run.cancelled": AutomationRunData;
-  /** A file was uploaded. */
-  "file.uploaded": {
-    mimeType: string;
-    /** Size in bytes. */
-    size: Count;
-    hash: ContentHash;
-  };
-  /** An uploaded file was deleted. */
-  "file.deleted": {
-  };
-  /** A deleted file was restored. */
-  "file.restored": {
-  };
-  /** A deleted file was removed permanently, or a file has expired. */
-  "file.purged": {
-  };
-  /** A link to a file was signed. */
-  "file.signed": {
-    /** Time at which the link stops working. */
-    expiresAt: Instant;
-  };
-  /** A turn was charged. */
-  "credits.spent": {
-    turnId: TurnId;
-    amount: Decimal;
-  };
-  /** Credits were granted. The subject is `billing/balance`. */
-  "credits.granted": {
-    amount: Decimal;
-  };
-  /** The budget was changed. The subject is `billing/budget`. */
-  "budget.changed": {
-  };
-  /** A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member. */
-  "budget.exceeded": {
-    /** Period of the limit. */
-    period: "day" | "month";
-  };
-  /** A setting of the tenant was changed. */
-  "setting.changed": ConfigurationData;
-  /** A setting of the tenant was deleted. */
-  "setting.deleted": ConfigurationData;
-  /** A project was created or changed. */
-  "project.changed": ConfigurationData;
-  /** A project was deleted. */
-  "project.deleted": ConfigurationData;
-  /** A skill was uploaded, replaced, or enabled or disabled for the tenant. */
-  "skill.changed": ConfigurationData;
-  /** A skill was deleted. */
-  "skill.deleted": ConfigurationData;
-  /** A device was registered or changed. */
-  "device.changed": ConfigurationData;
-  /** A device was deleted. */
-  "device.deleted": ConfigurationData;
-  /** Another entry was changed, for example a preference. */
-  "configuration.changed": ConfigurationData;
-  /** Another entry was deleted, or has expired. */
-  "configuration.deleted": ConfigurationData;
-  /** Changes are missing: the configuration store had removed them before the gateway could record them. */
-  "configuration.skipped": {
-    /** Revision of the last change that was recorded. */
-    afterRevision: Count;
-    /** Revision of the last change that is missing. */
-    untilRevision: Count;
-  };
-  /**
-   * A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a
-   * flood of them does not fill the disk.
-   */
-  "access.denied": {
-    /** Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`. */
-    action: string;
-    /** Number of attempts. */
-    count: Count;
-  };
   /** An export was requested. */
   "export.created": NewExport;
   /** The archive of an export is ready. */
@@ -3289,24 +3307,6 @@ export interface JournalData {
   "import.completed": TransferEntryData;
   /** An import has failed because its file cannot be read, or because its caller has lost a permission. */
   "import.failed": {
-  };
-  /** A job has failed permanently, although the gateway has tried it again. */
-  "job.dead": JobEntryData;
-  /** A job was cancelled by a user. */
-  "job.cancelled": JobEntryData;
-  /** A user lets a job, or all dead jobs of a type, run again. */
-  "job.retried": JobEntryData;
-  /** A person was notified. The subject is the person, `members/{userId}`. */
-  "notification.created": NotificationData;
-  /** A person has read or archived a notification. The subject is the person, `members/{userId}`. */
-  "notification.read": NotificationData;
-  /** A person has marked all notifications as read. The subject is the person, `members/{userId}`. */
-  "notification.all_read": {
-  };
-  /** Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`. */
-  "notification.closed": {
-    /** Identifies the notifications: for a request of an agent, its `requestId`. */
-    key: string;
   };
 }
 

@@ -19,7 +19,7 @@ model CountFiles {
 }
 `;
 const SERVICE = "server/files/workspace/files-service.ts";
-const MODULES = "server/app/modules.ts";
+const MODULES = "server/app/features.ts";
 const METHOD = `
   async countFiles({ sessionId, ending }: { sessionId: string; ending: string }) {
     return { sessionId, path: ending, entries: [] };
@@ -62,6 +62,6 @@ test("adding a message: after generating, the compiler names the one missing met
 
   // The compiler also names the endpoints of a module that is not listed.
   const modules = await readFile(copy.path(MODULES), "utf8");
-  await writeFile(copy.path(MODULES), modules.replace('use("webhooks", webhooksModule),', ""));
+  await writeFile(copy.path(MODULES), modules.replace(/^.+webhooksModule.+$/m, ""));
   expect((await copy.types()).output).toContain("Property 'webhooks' is missing");
 });

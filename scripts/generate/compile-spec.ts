@@ -3,6 +3,14 @@ import { type CompilerHost, compile, formatDiagnostic, NodeHost } from "@typespe
 import type { OpenApi } from "./openapi.ts";
 
 const OUTPUT = "/output";
+
+/** A chapter of the API reference. */
+interface Tag {
+  name: string;
+  /** Orders the chapters, and is not published. Chapters without it come last. */
+  "x-position"?: number;
+}
+
 /** Output of the TypeSpec compiler and its emitters. Paths are relative to the folder of the emitter. */
 export interface CompiledSpec {
   document: ProtocolDocument;
@@ -47,7 +55,10 @@ function capturingHost(files: Map<string, string>): CompilerHost {
 }
 
 function openapi(files: Map<string, string>, version: string): OpenApi {
-  return JSON.parse(read(files, `@typespec/openapi3/${version}/openapi.json`)) as OpenApi;
+  const document = JSON.parse(read(files, `@typespec/openapi3/${version}/openapi.json`)) as OpenApi & { tags: Tag[] };
+  const positionOf = (tag: Tag): number => tag["x-position"] ?? Number.MAX_SAFE_INTEGER;
+  document.tags = document.tags.toSorted((a, b) => positionOf(a) - positionOf(b)).map(({ "x-position": _, ...tag }) => tag);
+  return document;
 }
 
 function read(files: Map<string, string>, name: string): string {

@@ -1,18 +1,22 @@
-import { existsSync } from "node:fs";
-import { readdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { globSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join, sep } from "node:path";
 
 /** Example values by type name. */
 export type Examples = ReadonlyMap<string, unknown>;
 
-/** Reads one example of every type that has some. @param folder contains a folder per type @param name file name of the example */
+/**
+ * Reads one example of every type that has some. Files in the subfolders of `JournalData` are parts of its example.
+ *
+ * @param folder contains a folder per type
+ * @param name file name of the example
+ */
 export async function readExamples(folder: string, name: string): Promise<Examples> {
-  const entries = await readdir(folder, { withFileTypes: true });
-  const found = await Promise.all(
-    entries.map(async ({ name: type }): Promise<[string, unknown][]> => {
-      const path = join(folder, type, `${name}.json`);
-      return existsSync(path) ? [[type, JSON.parse(await readFile(path, "utf8"))]] : [];
-    }),
-  );
-  return new Map(found.flat().sort(([a], [b]) => (a < b ? -1 : 1)));
+  const examples = new Map<string, unknown>();
+  for (const path of globSync([`*/${name}.json`, `JournalData/*/${name}.json`], { cwd: folder }).sort()) {
+    const [type = ""] = path.split(sep);
+    const value = JSON.parse(await readFile(join(folder, path), "utf8"));
+    examples.set(type, examples.has(type) ? Object.assign({}, examples.get(type), value) : value);
+  }
+  return examples;
 }

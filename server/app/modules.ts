@@ -14,11 +14,9 @@ import { conversationsModule } from "../features/integrations/conversations-modu
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
-import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
 import { tenantsModule } from "../features/tenants/tenants-module.ts";
-import { webhooksModule } from "../features/webhooks/webhooks-module.ts";
 import { uploadsModule } from "../files/uploads/uploads-module.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
@@ -28,6 +26,7 @@ import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { ClientCall } from "../transports/websocket/client-call.ts";
 import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
+import * as features from "./features.ts";
 import { healthModule } from "./health-module.ts";
 
 /** The modules of a gateway, with the services that the process and the transports use. */
@@ -69,8 +68,9 @@ export async function createModules(core: Core, port: number, connections: () =>
   const rooms = use("rooms", roomsModule, sessions, people, settings, automations, { predefined, shared: shared?.rooms ?? null });
   const tenants = use("tenants", tenantsModule, parts, people, jobs, { identity, cluster });
   const gateways = use("gateways", gatewaysModule, parts, jobs, { port, inCluster: shared?.gateway ?? null });
+  const services = { people, sessions, settings, jobs, audit, integrations, notifications, automations, rooms, tenants, gateways };
 
-  // All modules, in the order in which their hooks run. Add a new one after "webhooks".
+  // All modules, in the order in which their hooks run. Add a new one to `features.ts`.
   const all = [
     people,
     sessions,
@@ -83,8 +83,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     jobs,
     notifications,
     automations,
-    use("webhooks", webhooksModule),
-    use("search", searchModule, parts, settings),
+    ...Object.entries(features).map(([name, create]) => ({ ...create(contextOf(name), { ...services, parts }), name })),
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.
     use("files", uploadsModule, parts.uploads, people.permissionsOf),
@@ -108,15 +107,16 @@ export async function createModules(core: Core, port: number, connections: () =>
       (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, core.platform, request),
     );
   }
-  const services = { people, sessions, settings, jobs, audit, integrations, notifications, automations, rooms, tenants, gateways };
   return { ...services, all: modules, operations, messages, contextOf };
 }
 
-/** The intersection of the handlers that a list of modules has under a key. */
-type Merged<List, Key extends string> = List extends readonly [infer First, ...infer Rest]
-  ? (First extends Record<Key, infer Groups> ? Groups : unknown) & Merged<Rest, Key>
-  : unknown;
+/** The intersection of the handlers that a union of modules has under a key. */
+type Merged<Each, Key extends string> = (Each extends Record<Key, infer Groups> ? (groups: Groups) => void : never) extends (
+  groups: infer All,
+) => void
+  ? All
+  : never;
 
-function merge<List extends readonly Module[], Key extends "operations" | "messages">(list: List, key: Key): Merged<List, Key> {
+function merge<Each extends Module, Key extends "operations" | "messages">(list: readonly Each[], key: Key): Merged<Each, Key> {
   return Object.assign({}, ...list.map((module) => module[key]));
 }

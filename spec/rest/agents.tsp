@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Agents", #{ description: "The agent catalogue: agents that sessions can be created with.", `x-position`: 40 })
 namespace Diminuendo;
 
 /** A page of the agent catalogue, sorted by agent type. */

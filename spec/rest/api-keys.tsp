@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("API keys", #{ description: "Keys by which programs act for a member.", `x-position`: 140 })
 namespace Diminuendo;
 
 /** ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it. */
@@ -105,6 +106,7 @@ model ApiKeyRotation {
 }
 
 /** Data of the journal's entries about API keys. Their subject is `api-keys/{id}`. */
+@journalEntries
 model ApiKeyEntries {
   /** An API key was created. */
   `api_key.created`: {};

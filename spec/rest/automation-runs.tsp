@@ -107,6 +107,7 @@ interface AutomationRuns {
 }
 
 /** Entries about automations. Their subject is `automations/{automationId}`. */
+@journalEntries
 model AutomationEntries {
   /** An automation was created. */
   `automation.created`: {};

@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Billing", #{ description: "Credits, budgets, and the usage of turns.", `x-position`: 210 })
 namespace Diminuendo;
 
 /** Positive amount of credits, exact to a millionth. */
@@ -182,6 +183,7 @@ model Budget {
 }
 
 /** Data of the journal's entries about credits. */
+@journalEntries
 model BillingEntries {
   /** Credits were granted. The subject is `billing/balance`. */
   `credits.granted`: {

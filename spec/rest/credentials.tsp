@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Credentials", #{ description: "Keys, tokens and passwords for agents and integrations.", `x-position`: 200 })
 namespace Diminuendo;
 
 /** Name of a credential, and of the environment variable by which agents receive it. */
@@ -79,6 +80,7 @@ model UnreadableSecret {
 }
 
 /** Data of the journal's entries about credentials. Their subject is `credentials/{name}`. */
+@journalEntries
 model CredentialEntries {
   /** A credential was created or replaced. */
   `credential.changed`: ConfigurationData;

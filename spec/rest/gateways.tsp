@@ -2,6 +2,10 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata(
+  "Gateways",
+  #{ description: "The gateways that serve the same data, what they own, and their takeovers.", `x-position`: 260 }
+)
 namespace Diminuendo;
 
 /** ID of a gateway. Each start of its process has a new one. */

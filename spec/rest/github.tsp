@@ -2,6 +2,10 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata(
+  "GitHub",
+  #{ description: "Repositories, issues and pull requests of GitHub, with the token of the tenant.", `x-position`: 180 }
+)
 namespace Diminuendo;
 
 /** Name of an account at GitHub. */

@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Integrations", #{ description: "Connections to other services, such as GitHub.", `x-position`: 160 })
 namespace Diminuendo;
 
 /** Name of a service that tenants can connect, for example `github`. */
@@ -98,6 +99,7 @@ model NewIntegration {
 }
 
 /** Data of the journal's entries about integrations. Their subject is `integrations/{name}`. */
+@journalEntries
 model IntegrationEntries {
   /** A service was connected. */
   `integration.connected`: {};

@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Jobs", #{ description: "Work that the gateway does in the background.", `x-position`: 230 })
 namespace Diminuendo;
 
 /** Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types. */
@@ -93,6 +94,7 @@ model RetriedJobs {
 }
 
 /** Data of the journal's entries about jobs. Their subject is `jobs/{id}`, and `jobs` for several jobs. */
+@journalEntries
 model JobEntries {
   /** A job has failed permanently, although the gateway has tried it again. */
   `job.dead`: JobEntryData;

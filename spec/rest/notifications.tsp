@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Notifications", #{ description: "The caller's inbox, and how the gateway reaches them elsewhere.", `x-position`: 90 })
 namespace Diminuendo;
 
 /** Way to reach a person. */

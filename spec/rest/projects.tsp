@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Projects", #{ description: "Projects group sessions.", `x-position`: 120 })
 namespace Diminuendo;
 
 /** Display name of a project. */

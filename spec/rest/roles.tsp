@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Roles", #{ description: "Predefined and custom roles.", `x-position`: 150 })
 namespace Diminuendo;
 
 /** Name of a role: a predefined one, such as `member`, or a custom one. */
@@ -40,6 +41,7 @@ model NewRole {
 }
 
 /** Data of the journal's entries about roles. Their subject is `roles/{name}`. */
+@journalEntries
 model RoleEntries {
   /** A custom role was created. */
   `role.created`: {};

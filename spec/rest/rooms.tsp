@@ -2,6 +2,10 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata(
+  "Rooms",
+  #{ description: "Realtime events for people's own applications, such as chats, dashboards and games.", `x-position`: 70 }
+)
 namespace Diminuendo;
 
 /** Display name of a room. */
@@ -293,6 +297,7 @@ model PredefinedRoom {
 model RoomsFile is Record<PredefinedRoom>;
 
 /** Entries about the definitions of rooms. Their subject is `rooms/{id}`. The events of a room are in its own log. */
+@journalEntries
 model RoomEntries {
   /** A room was created or changed, or a user was invited to it or removed from it. */
   `room.changed`: ConfigurationData;

@@ -2,6 +2,10 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata(
+  "Search",
+  #{ description: "Search in sessions, messages, files, skills, automations, settings and the journal.", `x-position`: 50 }
+)
 namespace Diminuendo;
 
 /**

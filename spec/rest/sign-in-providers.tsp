@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Sign-in providers", #{ description: "Single sign-on (SSO) with OpenID Connect providers.", `x-position`: 190 })
 namespace Diminuendo;
 
 /** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */
@@ -80,6 +81,7 @@ model NewSignInProvider {
 }
 
 /** Data of the journal's entries about single sign-on providers. Their subject is `sign-in-providers/{name}`. */
+@journalEntries
 model SignInProviderEntries {
   /** A single sign-on provider was created. */
   `sign_in_provider.created`: {};

@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Tenants", #{ description: "Tenants, as the operators of the gateway manage them.", `x-position`: 240 })
 namespace Diminuendo;
 
 /** Display name of a tenant. It has no control characters, and no white space at its ends. */

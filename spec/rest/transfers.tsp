@@ -2,6 +2,10 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata(
+  "Export and import",
+  #{ description: "Archives of a tenant or of sessions, and conversations from other products.", `x-position`: 220 }
+)
 namespace Diminuendo;
 
 /** State of an export or import. */
@@ -222,6 +226,7 @@ model Import {
 model ImportPage is Page<Import>;
 
 /** Data of the journal's entries about exports and imports. Their subject is `exports/{id}` or `imports/{id}`. */
+@journalEntries
 model TransferEntries {
   /** An export was requested. */
   `export.created`: NewExport;

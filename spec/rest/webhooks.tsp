@@ -2,6 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
+@OpenAPI.tagMetadata("Webhooks", #{ description: "Endpoints that receive entries of the journal.", `x-position`: 170 })
 namespace Diminuendo;
 
 /** ID of a webhook, assigned by the gateway. */
@@ -151,6 +152,7 @@ model WebhookDelivery {
 model WebhookDeliveryPage is Page<WebhookDelivery>;
 
 /** Data of the journal's entries about webhooks. Their subject is `webhooks/{id}`. */
+@journalEntries
 model WebhookEntries {
   /** A webhook was created. */
   `webhook.created`: {};

@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
 
 const FOLDER = new URL("../examples/", import.meta.url);
 
 /** The folders of `spec/examples` that hold the types of another protocol than the gateway's. */
 const OTHER_PROTOCOLS = new Set(["concordance"]);
 
-/** One example file. */
+/** An example of a type. */
 export interface Example {
   /** The folder: the name of a type. */
   type: string;
@@ -13,6 +14,8 @@ export interface Example {
   name: string;
   valid: boolean;
   text: string;
+  /** Contents of the files that make up `text`. */
+  files: string[];
 }
 
 /** Every example of the gateway's types. */
@@ -29,14 +32,15 @@ export function examplesOfProtocol(protocol: string): readonly Example[] {
     .flatMap((type) => examplesIn(folder, type));
 }
 
+/** Reads the examples of a type. Files of the same name in subfolders are parts of one example, as for `JournalData`. */
 function examplesIn(parent: URL, type: string): Example[] {
   const folder = new URL(`${type}/`, parent);
-  return readdirSync(folder)
-    .sort()
-    .map((file) => {
-      const name = file.replace(/\.json$/, "");
-      return { type, name, valid: name.startsWith("valid-"), text: readFileSync(new URL(file, folder), "utf8") };
-    });
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((path) => path.includes("."));
+  return [...Map.groupBy(paths.sort(), (path) => basename(path, ".json"))].map(([name, parts]) => {
+    const files = parts.map((path) => readFileSync(new URL(path, folder), "utf8"));
+    const text = files.length > 1 ? JSON.stringify(Object.assign({}, ...files.map((file) => JSON.parse(file)))) : files.join("");
+    return { type, name, valid: name.startsWith("valid-"), text, files };
+  });
 }
 
 /** The value of an example, a new one at each call: validators fill in defaults. */

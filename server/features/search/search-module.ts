@@ -4,8 +4,19 @@ import type { Settings } from "../settings/settings-module.ts";
 import { SearchOperations } from "./search-operations.ts";
 import { SearchService } from "./search-service.ts";
 
-export function searchModule({ storage, gate, config, onFault, log }: ModuleContext, { uploads }: SessionParts, { configStore }: Settings) {
-  const search = new SearchService({ storage, uploads, store: configStore, gate, embedding: config.embedding, onFault, log });
+export function searchModule(
+  { storage, gate, config, onFault, log }: ModuleContext,
+  { parts, settings }: { parts: SessionParts; settings: Settings },
+) {
+  const search = new SearchService({
+    storage,
+    uploads: parts.uploads,
+    store: settings.configStore,
+    gate,
+    embedding: config.embedding,
+    onFault,
+    log,
+  });
   return {
     operations: { search: new SearchOperations(search, storage) },
     startTenant: (tenantId) => search.resume(tenantId),

@@ -3,6 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Entries about invitations. Their subject is `invitations/{id}`. */
+@journalEntries
 model InvitationEntries {
   /** Somebody was invited. */
   `invitation.created`: MemberData;

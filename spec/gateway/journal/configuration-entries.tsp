@@ -4,6 +4,7 @@ namespace Diminuendo;
  * Entries about data in the configuration store: settings, projects, skills, devices, preferences, and entries of `config/*`. Their subject is the
  * path of the data, for example `settings/{key}` or `projects/{projectId}`.
  */
+@journalEntries
 model ConfigurationEntries {
   /** A setting of the tenant was changed. */
   `setting.changed`: ConfigurationData;

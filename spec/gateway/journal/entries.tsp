@@ -1,3 +1,5 @@
+import "./journal-entries.js";
+
 using Protocol;
 
 namespace Diminuendo;
@@ -6,30 +8,10 @@ namespace Diminuendo;
  * Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.
  */
 @published
-model JournalData {
-  ...SessionEntries;
-  ...MemberEntries;
-  ...SignInEntries;
-  ...InvitationEntries;
-  ...ApiKeyEntries;
-  ...RoleEntries;
-  ...SignInProviderEntries;
-  ...CredentialEntries;
-  ...IntegrationEntries;
-  ...WebhookEntries;
-  ...RoomEntries;
-  ...AutomationEntries;
-  ...FileEntries;
-  ...CreditEntries;
-  ...BillingEntries;
-  ...ConfigurationEntries;
-  ...AccessEntries;
-  ...TransferEntries;
-  ...JobEntries;
-  ...NotificationEntries;
-}
+model JournalData {} // `@journalEntries` adds the properties.
 
 /** Entries about members. Their subject is `members/{userId}`. */
+@journalEntries
 model MemberEntries {
   /** A user with a valid token became a member without an invitation. The first one becomes the owner. */
   `member.joined`: MemberData;

@@ -1,6 +1,7 @@
 namespace Diminuendo;
 
 /** Entries about uploaded files. Their subject is `files/{fileId}`. */
+@journalEntries
 model FileEntries {
   /** A file was uploaded. */
   `file.uploaded`: {
@@ -30,6 +31,7 @@ model FileEntries {
 }
 
 /** Entries about credits. Their subject is the session, `sessions/{sessionId}`. */
+@journalEntries
 model CreditEntries {
   /** A turn was charged. */
   `credits.spent`: {
@@ -39,6 +41,7 @@ model CreditEntries {
 }
 
 /** Entries about rejected requests. Their subject is the user, `members/{userId}`. */
+@journalEntries
 model AccessEntries {
   /**
    * A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a

@@ -1,6 +1,7 @@
 namespace Diminuendo;
 
 /** Entries about notifications. */
+@journalEntries
 model NotificationEntries {
   /** A person was notified. The subject is the person, `members/{userId}`. */
   `notification.created`: NotificationData;

@@ -1,6 +1,7 @@
 namespace Diminuendo;
 
 /** Entries about sessions. Their subject is `sessions/{sessionId}`. */
+@journalEntries
 model SessionEntries {
   /** A session was created. */
   `session.created`: {

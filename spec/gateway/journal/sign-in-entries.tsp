@@ -4,6 +4,7 @@ namespace Diminuendo;
  * Entries about accounts at the gateway. Their subject is the user, `members/{userId}`. They are in the journal of each
  * tenant that the user is a member of.
  */
+@journalEntries
 model SignInEntries {
   /** A member signed in. */
   `member.signed_in`: {

@@ -1,0 +1,7 @@
+/*
+ * Modules on which no other module depends. Each is called with its context and `{ ...services, parts }` of `modules.ts`. The exported
+ * name is the module's name in the log, and hooks run in alphabetical order.
+ */
+
+export { searchModule as search } from "../features/search/search-module.ts";
+export { webhooksModule as webhooks } from "../features/webhooks/webhooks-module.ts";
