@@ -4,7 +4,7 @@ import { CHANGE_LOG_CHECKS } from "./change-log.ts";
 import { CLUSTER_CHECKS } from "./cluster.ts";
 import { ENTRY_CHECKS } from "./entries.ts";
 import { LIMIT_CHECKS } from "./limits.ts";
-import { REFUSAL_CHECKS } from "./refusals.ts";
+import { REFUSAL_CHECKS } from "./rejections.ts";
 import { SNAPSHOT_CHECKS } from "./snapshots.ts";
 import { WATCH_CHECKS } from "./watches.ts";
 

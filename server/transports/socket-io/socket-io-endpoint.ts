@@ -4,7 +4,7 @@ import type { SocketIoBinding } from "../../../packages/rooms/src/socket-io/bind
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { problemHeaders, toProblem } from "../http/problem.ts";
 import { requestIdOf } from "../http/request-id.ts";
-import { refuseUpgrade } from "../websocket/refuse-upgrade.ts";
+import { refuseUpgrade } from "../websocket/reject-upgrade.ts";
 import type { GatewayHostOptions } from "./gateway-host.ts";
 
 export type SocketIoEndpointOptions = Omit<GatewayHostOptions, "addressOf">;

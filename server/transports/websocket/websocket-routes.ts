@@ -10,7 +10,7 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import { refuseSocket } from "../http/unroutable.ts";
 import { COMMON_SOCKET_OPTIONS } from "./gateway-socket.ts";
 import { negotiate } from "./negotiation.ts";
-import { refuseHandshake, refuseUpgrade } from "./refuse-upgrade.ts";
+import { refuseHandshake, refuseUpgrade } from "./reject-upgrade.ts";
 
 /** A protocol that is served over WebSockets. */
 export interface WebSocketEndpoint {
