@@ -37,7 +37,7 @@ export interface BadOpening {
   hint: string;
 }
 
-/** Finds the bad openings in a source file. `path` tells the language. */
+/** Finds the bad openings in a source file. `path` determines the language. */
 export function badOpenings(path: string, source: string): BadOpening[] {
   const openings = source.matchAll(path.endsWith(".py") ? DOCSTRING : DOC_COMMENT);
   return [...openings].flatMap((match) => {

@@ -1,8 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { checkedTerms, findPhrases, STYLE_GUIDE } from "./check-terms.ts";
+import { checkedTerms, findPhrases, privateWords, STYLE_GUIDE } from "./check-terms.ts";
 
-const terms = checkedTerms(readFileSync(new URL(`../${STYLE_GUIDE}`, import.meta.url), "utf8"));
+const guide = readFileSync(new URL(`../${STYLE_GUIDE}`, import.meta.url), "utf8");
+const terms = checkedTerms(guide);
+const words = checkedTerms(guide, "Checked words");
 
 test.each([
   ['twoFactor: "Codes from an app",', "Codes from an app", "two-factor authentication"],
@@ -31,4 +33,9 @@ test("findings are in the order of their lines, counted from 1", () => {
 
 test("a style guide without the table is an error, so that the check cannot pass by accident", () => {
   expect(() => checkedTerms("## Terms\n\n| use | not |\n| --- | --- |\n| a | b |\n")).toThrow("Checked terms");
+});
+
+test("comments and private names are checked for words, other names and strings are not", () => {
+  const source = ['const stop = { refusal: "refused" };', "  // Tells the client.", "this.#cloneAndTell();"].join("\n");
+  expect(findPhrases(privateWords(source), words).map(({ line }) => line)).toEqual([2, 3]);
 });

@@ -2,8 +2,8 @@ import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 /*
- * Fails when a file has a phrase that the style guide replaces with a standard term. The phrases are read from its table under
- * "Checked terms". Part of `npm run lint`.
+ * Fails when a file has a phrase that the style guide replaces with a standard term. The phrases are read from its tables under
+ * "Checked terms" and "Checked words". Part of `npm run lint`.
  */
 
 export const STYLE_GUIDE = "docs/internals/writing-style.md";
@@ -19,7 +19,10 @@ const SKIPPED = [
   /(^|\/)(CHANGELOG\.md|writing-style\.md|check-terms\.test\.ts)$/,
 ];
 
-/** A row of the table. */
+/** Source files without tests and their helpers. */
+const SOURCE = /^(?!.*(test\.ts$|\/(test|testing|e2e)\/)).*\.(tsx?|js)$/;
+
+/** A row of a table. */
 export interface Term {
   readonly standard: string;
   /** Matches the phrases that the standard term replaces. */
@@ -33,11 +36,11 @@ export interface Finding {
   readonly standard: string;
 }
 
-/** Reads the table of checked terms. @throws Error if the style guide has none */
-export function checkedTerms(styleGuide: string): Term[] {
-  const section = styleGuide.split(/^#+ /m).find((text) => text.startsWith("Checked terms\n")) ?? "";
+/** Reads the table under a heading. @throws Error if the style guide has none */
+export function checkedTerms(styleGuide: string, heading = "Checked terms"): Term[] {
+  const section = styleGuide.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? "";
   const rows = [...section.matchAll(/^\| (.+) \| (.+) \|$/gm)].slice(2);
-  if (rows.length === 0) throw new Error(`${STYLE_GUIDE} has no table under "Checked terms".`);
+  if (rows.length === 0) throw new Error(`${STYLE_GUIDE} has no table under "${heading}".`);
   return rows.map(([, standard = "", phrases = ""]) => ({ standard, pattern: patternOf(phrases) }));
 }
 
@@ -60,13 +63,23 @@ export function findPhrases(text: string, terms: readonly Term[]): Finding[] {
   return findings.sort((a, b) => a.line - b.line);
 }
 
+/** Reduces source code to its lines of comments and the words of its `#private` names. Other names may be published or stored. */
+export function privateWords(source: string): string {
+  return source.replace(/^(?![ \t]*(\/[/*]|\*)).+$/gm, (line) => (line.match(/#\w+/g) ?? []).join(" ").replace(/[A-Z]/g, " $&"));
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const root = fileURLToPath(new URL("../", import.meta.url));
   const read = (path: string): string => readFileSync(`${root}${path}`, "utf8");
   const terms = checkedTerms(read(STYLE_GUIDE));
+  const words = checkedTerms(read(STYLE_GUIDE), "Checked words");
   const isSkipped = (path: string): boolean => SKIPPED.some((pattern) => pattern.test(path));
   const paths = globSync(FILES, { cwd: root, exclude: isSkipped }).filter((path) => !isSkipped(path));
-  const found = paths.sort().flatMap((path) => findPhrases(read(path), terms).map((finding) => ({ path, ...finding })));
+  const found = paths.sort().flatMap((path) => {
+    const text = read(path);
+    const findings = [...findPhrases(text, terms), ...(SOURCE.test(path) ? findPhrases(privateWords(text), words) : [])];
+    return findings.map((finding) => ({ path, ...finding }));
+  });
   for (const { path, line, phrase, standard } of found) console.error(`${path}:${line}: "${phrase}"; write: ${standard}`);
   if (found.length > 0) {
     console.error(`\n${found.length} phrases to replace. See ${STYLE_GUIDE}.`);

@@ -51,9 +51,9 @@ export function auditLine(entry: AuditEntry, { who: whoWidth, width }: AuditColu
 /** Formats the difference. Of a new resource, that is what says something about it; of a deleted one, nothing. */
 function changesText(entry: AuditEntry): string {
   if (entry.after === null) return "";
-  const isTelling = ({ name, after }: ValueChange) => after !== null && after !== false && !name.endsWith("length");
+  const isInformative = ({ name, after }: ValueChange) => after !== null && after !== false && !name.endsWith("length");
   const changes = changesOf(entry)
-    .filter((change) => entry.before !== null || isTelling(change))
+    .filter((change) => entry.before !== null || isInformative(change))
     .map((change) => oneLine(changeText(change), TEXT_LENGTH));
   return changes.length === 0 ? "" : `  ${changes.join(", ")}`;
 }

@@ -26,7 +26,7 @@ const FALL_RATE = 0.2;
  */
 export class StoreClock {
   readonly #clocks: MachineClocks;
-  /** Whether no other node has told the time since the machine was restarted. */
+  /** Whether no other node has sent the time since the machine was restarted. */
   #isGuessed: boolean;
   /** Whether the time continues from the last known one, because the machine's clock may be ahead. */
   #isHeld = false;
@@ -116,7 +116,7 @@ export class StoreClock {
     return this.now();
   }
 
-  /** Whether the machine was restarted, and neither the leader nor a voter that knows the time has told it since. */
+  /** Whether the machine was restarted, and neither the leader nor a voter that knows the time has sent it since. */
   get isGuessed(): boolean {
     return this.#isGuessed;
   }

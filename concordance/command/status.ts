@@ -33,7 +33,7 @@ function problemOf({ leader }: ClusterView): string | null {
   return leader === null ? "The cluster has no leader." : null;
 }
 
-function ended(problem: string, tell: (line: string) => void): number {
-  tell(problem);
+function ended(problem: string, print: (line: string) => void): number {
+  print(problem);
   return EXIT.REJECTED;
 }

@@ -123,7 +123,7 @@ export class ConcordanceNode {
       takeSnapshot: (snapshot) => void this.#takeSnapshot(snapshot),
       sendChunk: (message) => void this.#sendChunk(message),
       writeChunk: (snapshot, offset, data, done) => void this.#writeChunk(snapshot, offset, data as Buffer, done),
-      refused: ({ from }, reason) => log.warn({ from, reason }, "rejected a peer message"),
+      rejected: ({ from }, reason) => log.warn({ from, reason }, "rejected a peer message"),
     });
   }
 
@@ -210,7 +210,7 @@ export class ConcordanceNode {
     this.#driver.start();
   }
 
-  /** Learns the time from the state. A leader of version 0.1.0 decides by the clock of its machine, and does not tell the time. */
+  /** Learns the time from the state. A leader of version 0.1.0 decides by the clock of its machine, and does not send the time. */
   #learnTime(): void {
     const { clock } = this.#parts.clockKeeper;
     clock.reached(this.#machine.clock);

@@ -25,7 +25,7 @@ export interface RaftHandlers {
   readonly takeSnapshot: (snapshot: SnapshotMeta) => void;
   readonly sendChunk: (message: Omit<SnapshotChunk, "data" | "done">) => void;
   readonly writeChunk: (snapshot: SnapshotMeta, offset: number, data: unknown, done: boolean) => void;
-  readonly refused: (message: Message, reason: "other_cluster" | "other_node") => void;
+  readonly rejected: (message: Message, reason: "other_cluster" | "other_node") => void;
 }
 
 /**
@@ -161,7 +161,7 @@ export class RaftDriver {
         handlers.writeChunk(output.snapshot, output.offset, output.data, output.done);
         break;
       case "refused":
-        handlers.refused(output.message, output.reason);
+        handlers.rejected(output.message, output.reason);
         break;
     }
   }

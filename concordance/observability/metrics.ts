@@ -29,7 +29,7 @@ export class NodeMetrics {
   readonly #observe: () => Observed;
   readonly #calls: Histogram<"surface" | "call">;
   readonly #series: Record<Surface, Map<string, Histogram.Internal<"surface" | "call">>> = { rest: new Map(), stream: new Map() };
-  readonly #refusals: Counter<"surface" | "call" | "code">;
+  readonly #rejections: Counter<"surface" | "call" | "code">;
 
   constructor(observe: () => Observed) {
     this.#observe = observe;
@@ -42,7 +42,7 @@ export class NodeMetrics {
       buckets: SECONDS,
       registers,
     });
-    this.#refusals = new Counter({
+    this.#rejections = new Counter({
       name: "concordance_refusals_total",
       help: "Failed calls by error code or HTTP status.",
       labelNames: ["surface", "call", "code"],
@@ -52,10 +52,10 @@ export class NodeMetrics {
   }
 
   /** @param rejection error code or HTTP status, or null on success */
-  answered(surface: Surface, call: string, refusal: string | null, ms: number): void {
+  answered(surface: Surface, call: string, rejection: string | null, ms: number): void {
     const series = this.#seriesOf(surface, call);
     series.observe(ms / 1000);
-    if (refusal !== null) this.#refusals.inc({ surface, call, code: refusal });
+    if (rejection !== null) this.#rejections.inc({ surface, call, code: rejection });
   }
 
   /** Caches histograms by call, because the lookup by labels takes longer than a call. */

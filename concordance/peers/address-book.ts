@@ -13,7 +13,7 @@ const MAX_LEARNED = 4;
 
 /**
  * Addresses at which the members may be reached. The log has one address of each member. If many nodes have moved, these are
- * wrong, and without a leader the log cannot be corrected. Nodes therefore tell each other where they are. Only the log decides who
+ * wrong, and without a leader the log cannot be corrected. Nodes therefore exchange their addresses. Only the log decides who
  * is a member and who votes.
  */
 export class AddressBook {
@@ -65,7 +65,7 @@ export class AddressBook {
     return [...new Set(all)].filter((address) => address !== this.#own.address);
   }
 
-  /** Returns the addresses to tell other nodes: this node's own, and the most probable ones of members that have moved. */
+  /** Returns the addresses to send to other nodes: this node's own, and the most probable ones of members that have moved. */
   get known(): NodeAddress[] {
     return [this.#own, ...[...this.#learned].map(([id, [address]]) => ({ id, address: address ?? "" }))];
   }

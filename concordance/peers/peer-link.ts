@@ -23,7 +23,7 @@ export interface PeerLinkOptions {
   /** Called when the connection is lost. Recently sent messages are probably lost as well. */
   readonly onLost: () => void;
   /** Called when the peer rejects the connection. */
-  readonly onRefused: (status: number, reason: string) => void;
+  readonly onRejected: (status: number, reason: string) => void;
   /** Called once for each address to which no connection can be attempted, for example because it is not valid. */
   readonly onImpossible: (reason: string) => void;
 }
@@ -78,7 +78,7 @@ export class PeerLink {
   }
 
   #connect(): void {
-    const { addresses, headers, onMessage, onRefused } = this.#options;
+    const { addresses, headers, onMessage, onRejected } = this.#options;
     const all = addresses();
     const address = all[this.#failures % all.length];
     this.address = address ?? null;
@@ -120,7 +120,7 @@ export class PeerLink {
       onMessage(data.toString());
     });
     socket.on("unexpected-response", (_request, response) => {
-      onRefused(response.statusCode ?? 0, response.statusMessage ?? "");
+      onRejected(response.statusCode ?? 0, response.statusMessage ?? "");
       response.resume();
       socket.terminate();
     });

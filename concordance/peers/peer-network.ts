@@ -94,7 +94,7 @@ export class PeerNetwork {
   }
 
   /** An address that is not valid would invalidate the message. */
-  #addressesToTell(): NodeAddress[] {
+  #addressesToSend(): NodeAddress[] {
     return this.#addresses.known.filter(({ address }) => isMemberAddress(address));
   }
 
@@ -108,7 +108,7 @@ export class PeerNetwork {
   }
 
   #send(message: Message): void {
-    const text = encodeMessage(message, isElection(message) ? this.#addressesToTell() : []);
+    const text = encodeMessage(message, isElection(message) ? this.#addressesToSend() : []);
     if (this.#links.get(message.to)?.send(text)) return;
     // Drop messages that cannot be sent. The core repeats them after its next heartbeat.
     const caller = this.#callers.get(message.to);
@@ -156,7 +156,7 @@ export class PeerNetwork {
         }
       },
       onLost: () => onUnreachable(id),
-      onRefused: (status, reason) => onProblem(id, `The peer rejected the connection: ${status} ${reason}`),
+      onRejected: (status, reason) => onProblem(id, `The peer rejected the connection: ${status} ${reason}`),
       onImpossible: (reason) => onProblem(id, `No connection can be attempted: ${reason}`),
     });
   }

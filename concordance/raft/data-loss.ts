@@ -7,7 +7,7 @@ import type { RaftState } from "./state.ts";
 
 /*
  * Raft relies on members that never forget a vote or an acknowledged entry. A data folder that was replaced by an older copy has
- * forgotten both, and nothing in it shows that. The members therefore remember what each of them has acknowledged, and tell each
+ * forgotten both, and nothing in it shows that. The members therefore remember what each of them has acknowledged, and inform each
  * other before a node can vote or acknowledge anything. A node that has less than that stops permanently.
  */
 

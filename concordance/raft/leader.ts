@@ -99,7 +99,7 @@ export function onUnreachable(raft: RaftState, peer: NodeId): void {
   if (recovery !== null) recovery.advancedAt = Math.min(recovery.advancedAt, raft.now + RETURN_MS - raft.options.recoveryPatienceMs);
 }
 
-/** Starts a heartbeat round: tells all other nodes that this node leads and up to where the log is committed. */
+/** Starts a heartbeat round: sends the leadership and the commit index to all other nodes. */
 export function heartbeat(raft: RaftState): void {
   raft.round += 1;
   joinRound(raft);

@@ -73,7 +73,7 @@ export function finishMembershipChanges(raft: RaftState): void {
   if (raft.memberships.index <= raft.commit && !isVoter(raft.memberships.current, raft.id)) handOver(raft);
 }
 
-/** Tells removed members that their removal is committed, and stops replicating to them. */
+/** Notifies removed members that their removal is committed, and stops replicating to them. */
 function notifyRemovedMembers(raft: RaftState): void {
   for (const [id, progress] of raft.progress) {
     const { leaving, match } = progress;

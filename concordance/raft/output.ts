@@ -30,7 +30,7 @@ export type ProposalOutcome =
   | { readonly id: RequestId; readonly result: "refused"; readonly reason: RejectionReason; readonly leader: NodeId | null }
   /** Another entry was committed at its index. It never takes effect. */
   | { readonly id: RequestId; readonly result: "superseded" }
-  /** A snapshot replaced the log at its index, so this node cannot tell. */
+  /** A snapshot replaced the log at its index, so this node does not know the result. */
   | { readonly id: RequestId; readonly result: "unknown" };
 
 /** One atomic write to the disk. Writes take effect in the order of their IDs, and the fields of a write in the order given here. */

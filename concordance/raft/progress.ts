@@ -35,7 +35,7 @@ export interface Progress {
   /** Time since which proposals have been slowed down for it, or null. */
   slowedSince: number | null;
   /**
-   * Set for a removed member: the index of the entry that removes it, and the time until which it is told that this entry is
+   * Set for a removed member: the index of the entry that removes it, and the time until which it is informed that this entry is
    * committed.
    */
   leaving: { readonly at: number; readonly until: number } | null;

@@ -14,10 +14,10 @@ function replicateTo(raft: RaftState, to: NodeId, progress: Progress): void {
   const { log } = raft;
   while (progress.mode !== "snapshot") {
     const hasEntries = progress.next <= log.lastIndex;
-    const tellsCommit = progress.sentCommit < raft.commit && progress.inflight.length === 0;
+    const sendsCommit = progress.sentCommit < raft.commit && progress.inflight.length === 0;
     if (progress.mode === "probe" ? progress.probing : hasEntries && !progress.nudge && isWindowFull(raft, progress)) return;
     if (!hasEntries && !progress.nudge) {
-      if (!tellsCommit) return;
+      if (!sendsCommit) return;
       if (progress.mode === "replicate") {
         sendCommitIndex(raft, to, progress);
         return;

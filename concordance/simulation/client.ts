@@ -196,20 +196,20 @@ function operationOf(
 ): Operation {
   const applied = answer.kind === "unknown" ? null : answer.applied;
   const { conflict = null } = applied ?? {};
-  const refused = conflict === null ? null : ({ error: "CAS_CONFLICT", currentVersion: conflict.currentVersion } as const);
+  const rejected = conflict === null ? null : ({ error: "CAS_CONFLICT", currentVersion: conflict.currentVersion } as const);
   const [write] = writes;
   if (writes.length > 1 || write === undefined || write.op === "check") {
     const results = applied?.results.map(({ deleted, version }) => ({ deleted, version }));
-    const result = refused ?? (results === undefined ? "unknown" : { results });
+    const result = rejected ?? (results === undefined ? "unknown" : { results });
     return { process, op: "batch", namespace: NAMESPACE, key: "", args: { operations: writes.map(recordedOf) }, result, start, end };
   }
   const { key, cas } = write;
   const guard = cas === undefined ? {} : { cas };
   const first = applied?.results[0];
   if (write.op === "set") {
-    const result = refused ?? (first === undefined ? "unknown" : { version: first.version });
+    const result = rejected ?? (first === undefined ? "unknown" : { version: first.version });
     return { process, op: "set", namespace: NAMESPACE, key, args: { value: JSON.parse(write.value), ...guard }, result, start, end };
   }
-  const result = refused ?? (first === undefined ? "unknown" : { deleted: first.deleted, version: first.version });
+  const result = rejected ?? (first === undefined ? "unknown" : { deleted: first.deleted, version: first.version });
   return { process, op: "delete", namespace: NAMESPACE, key, args: guard, result, start, end };
 }

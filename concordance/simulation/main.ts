@@ -65,7 +65,7 @@ function runMany(from: number, count: number, flaw: SimulatedFlaw | undefined): 
   const began = performance.now();
   const end = values.minutes === undefined ? Number.POSITIVE_INFINITY : began + Number(values.minutes) * 60_000;
   let [seeds, steps, operations, failures, undecided] = [0, 0, 0, 0, 0];
-  let told = began;
+  let reportedAt = began;
   const faults = new Map<string, number>();
   for (let seed = from; seed < from + count && performance.now() < end; seed += 1) {
     const outcome = run(seed, flaw);
@@ -79,9 +79,9 @@ function runMany(from: number, count: number, flaw: SimulatedFlaw | undefined): 
       report(outcome, flaw);
       if (flaw !== undefined) break;
     }
-    if (performance.now() - told > 5000) {
-      told = performance.now();
-      say(`${seeds} seeds, ${failures} failed, ${((told - began) / seeds).toFixed(0)} ms each`);
+    if (performance.now() - reportedAt > 5000) {
+      reportedAt = performance.now();
+      say(`${seeds} seeds, ${failures} failed, ${((reportedAt - began) / seeds).toFixed(0)} ms each`);
     }
   }
   const seconds = ((performance.now() - began) / 1000).toFixed(1);

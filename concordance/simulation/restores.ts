@@ -37,8 +37,8 @@ export function checkRestores({ hosts, around: { random, storeFlaw } }: Cluster)
     const revisions = write(store, random);
     for (const other of lives) {
       const theirs = [other.store.machine.compactedTo, other.store.machine.revision];
-      for (const revision of theirs) refuse(store, revision);
-      for (const revision of revisions) refuse(other.store, revision);
+      for (const revision of theirs) reject(store, revision);
+      for (const revision of revisions) reject(other.store, revision);
     }
     lives.push({ store, backup: store.save() });
   }
@@ -54,7 +54,7 @@ function write({ machine }: Store, random: Random): number[] {
   return revisions;
 }
 
-function refuse({ machine }: Store, revision: number): void {
+function reject({ machine }: Store, revision: number): void {
   if (machine.changesSince(revision, { limit: 1 }).kind === "compacted") return;
   throw new Violation("revisions belong to one store", `a restored store accepts revision ${revision} of another one`);
 }

@@ -63,7 +63,7 @@ export class FrameWriter {
       return;
     }
     this.#socket.write(bytes, (error) => {
-      if (!error) for (const tell of taken) tell();
+      if (!error) for (const notify of taken) notify();
     });
   };
 }

@@ -8,7 +8,7 @@ import { ServedLog } from "./served-log.ts";
 /** Runs a step that concerns the gateway. Returns false for any other step. */
 export async function runGatewayStep(run: ScenarioRun, step: Step): Promise<boolean> {
   if ("accept" in step) await accept(run, step.accept);
-  else if ("refuse" in step) run.gateway.refuse(await run.gateway.nextUpgrade(), step.refuse);
+  else if ("refuse" in step) run.gateway.reject(await run.gateway.nextUpgrade(), step.refuse);
   else if ("greet" in step) send(run, greeting(run.fill(step.greet)));
   else if ("expect" in step) await expect(run, step);
   else if ("expectAll" in step) await expectAll(run, step.expectAll);

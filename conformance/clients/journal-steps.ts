@@ -15,7 +15,7 @@ const ENTRY = {
 /** Runs a step that concerns streams of the journal. Returns false for any other step. */
 export async function runJournalStep(run: ScenarioRun, step: Step): Promise<boolean> {
   if ("stream" in step) await open(run, step.stream);
-  else if ("problem" in step) (await run.gateway.streams.next()).refuse(step.problem);
+  else if ("problem" in step) (await run.gateway.streams.next()).reject(step.problem);
   else if ("entries" in step) for (const entry of step.entries) run.stream.write(entryEvent(entry));
   else if ("position" in step) run.stream.write(`id: ${positionOf(step.position)}\n\n`);
   else if ("sse" in step) run.stream.write(step.sse);

@@ -58,13 +58,13 @@ async function quiet(run: ScenarioRun, ms: number): Promise<void> {
   await run.settle();
   await delay(ms);
   await run.settle();
-  run.refuseUnread();
+  run.rejectUnread();
 }
 
 /** @throws Error if anything happened that no step expected */
 async function findUnexpected(run: ScenarioRun): Promise<void> {
   await run.settle();
-  run.refuseUnread();
+  run.rejectUnread();
   for (const [name, id] of run.commands) {
     const outcome = run.driver.outcome(id);
     if (outcome !== null && "error" in outcome && !run.failures.has(name)) {

@@ -79,7 +79,7 @@ export class ScenarioRun {
   }
 
   /** @throws Error if anything was received that no step has read */
-  refuseUnread(): void {
+  rejectUnread(): void {
     const [received] = this.#connection?.unread ?? [];
     if (received !== undefined) throw new Error(`unexpected message: ${show(received.message)}`);
     if (this.gateway.pendingUpgrades + this.gateway.streams.pending > 0) throw new Error("unexpected connection");

@@ -85,7 +85,7 @@ export class ScriptedGateway {
     });
   }
 
-  refuse({ socket }: Upgrade, status: number): void {
+  reject({ socket }: Upgrade, status: number): void {
     socket.end(`HTTP/1.1 ${status} Refused\r\nContent-Length: 0\r\nConnection: close\r\n\r\n`);
   }
 

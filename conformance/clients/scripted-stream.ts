@@ -64,7 +64,7 @@ export class ScriptedStream {
     this.#response.flushHeaders();
   }
 
-  refuse({ status, ...problem }: { readonly status: number; readonly code: string }): void {
+  reject({ status, ...problem }: { readonly status: number; readonly code: string }): void {
     const body = { type: "about:blank", title: problem.code, detail: problem.code, instance: "request-1", status, ...problem };
     this.#response.writeHead(status, { "content-type": "application/problem+json" }).end(JSON.stringify(body));
   }

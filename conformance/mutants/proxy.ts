@@ -201,7 +201,7 @@ function passedHeaders(incoming: IncomingMessage): Record<string, string> {
   return without(headersOf(incoming));
 }
 
-/** Connects from the client's own address, so that the server can tell clients apart. */
+/** Connects from the client's own address, so that the server can distinguish clients. */
 function addressOf(incoming: IncomingMessage): { localAddress?: string } {
   const address = incoming.socket.remoteAddress?.replace(/^::ffff:/, "");
   return address === undefined ? {} : { localAddress: address };

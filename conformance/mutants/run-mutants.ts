@@ -23,7 +23,7 @@ export async function runMutants(
   target: Target,
   checks: readonly Check[],
   mutants: readonly Mutant[],
-  tell: (verdict: MutantResult) => void = () => undefined,
+  onResult: (verdict: MutantResult) => void = () => undefined,
 ): Promise<MutantResult[]> {
   const verdicts: MutantResult[] = [];
   const unchanged = new UnchangedServer(spec, target);
@@ -33,7 +33,7 @@ export async function runMutants(
       const [index, mutant] = next;
       const verdict = await runMutant(spec, target, checks, mutant, unchanged);
       verdicts[index] = verdict;
-      tell(verdict);
+      onResult(verdict);
     }
   };
   await Promise.all(Array.from({ length: PARALLEL }, work));

@@ -29,16 +29,16 @@ export function errorAnswer(error: Fields, number: number | null): Answer {
 
 /** Compares a response with the contract. */
 export function judge({ id, expected }: Case, answer: Answer): CaseResult {
-  const told = answer.problem ?? answerText(answer);
+  const received = answer.problem ?? answerText(answer);
   if (expected.verdict === "accepted") {
     const isAccepted = answer.problem === undefined && (answer.code === null || !expected.notWith.includes(answer.code));
-    return { caseId: id, verdict: isAccepted ? "passed" : "failed", expected: `not ${expected.notWith.join(" or ")}`, received: told };
+    return { caseId: id, verdict: isAccepted ? "passed" : "failed", expected: `not ${expected.notWith.join(" or ")}`, received };
   }
   const { code, number, paths } = expected;
-  const isRefused =
+  const isRejected =
     answer.code === code && answer.number === number && (paths.length === 0 || answer.paths.some((path) => paths.includes(path)));
   const wanted = `${code}${number === null ? "" : ` (${number})`} at ${paths.map((path) => `"${path}"`).join(" or ")}`;
-  return { caseId: id, verdict: isRefused && answer.problem === undefined ? "passed" : "failed", expected: wanted, received: told };
+  return { caseId: id, verdict: isRejected && answer.problem === undefined ? "passed" : "failed", expected: wanted, received };
 }
 
 function answerText({ code, number, paths }: Answer): string {

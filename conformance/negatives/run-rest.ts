@@ -19,7 +19,7 @@ async function ask(server: Server, { sent }: Case): Promise<Answer> {
   const text = body === undefined ? {} : { body: JSON.stringify(body) };
   const answer = await call({ url: server.url + path, method, headers: { ...bearer(server), ...headers }, ...text });
   if (answer.status < 400) return { code: null, number: answer.status, paths: [] };
-  const told = membersOf(answer.body);
+  const members = membersOf(answer.body);
   // Errors of the gateway are the body itself; those of Concordance are in its field `error`.
-  return errorAnswer("error" in told ? membersOf(told["error"]) : told, answer.status);
+  return errorAnswer("error" in members ? membersOf(members["error"]) : members, answer.status);
 }

@@ -49,7 +49,7 @@ export class ValueFields {
     for (const option of options) {
       const { properties, items } = option.schema;
       const here = optionPath(field, option);
-      const union = options.length > 1 && !isTold(option) ? pointer : null;
+      const union = options.length > 1 && !isDiscriminated(option) ? pointer : null;
       if (properties !== undefined) this.#members(option.schema, value as Fields, here, pointer, union, put);
       if (items !== undefined) this.#items(items, value as unknown[], `${here}/-`, pointer, put);
     }
@@ -110,7 +110,7 @@ export class ValueFields {
       const current = found === -1 ? sampleOf(this.#protocol, option.schema) : value[found];
       const at = `${pointer}/${index}`;
       const putHere = (one: unknown) => put(value.toSpliced(index, 1, one));
-      const union = options.length > 1 && !isTold(option) ? at : null;
+      const union = options.length > 1 && !isDiscriminated(option) ? at : null;
       if (option.schema.properties !== undefined) {
         this.#members(option.schema, current as Fields, optionPath(field, option), at, union, putHere);
       }
@@ -150,7 +150,7 @@ function plainest(protocol: ProtocolModel, schema: JsonSchema, items: readonly u
 }
 
 /** Returns true if a constant identifies the option of a union. */
-function isTold({ schema }: Option): boolean {
+function isDiscriminated({ schema }: Option): boolean {
   return Object.values(schema.properties ?? {}).some((property) => "const" in property);
 }
 

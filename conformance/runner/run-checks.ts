@@ -13,7 +13,7 @@ export async function runChecks(
   spec: Spec,
   target: Target,
   checks: readonly Check[],
-  tell: (outcome: Outcome) => void = () => undefined,
+  onOutcome: (outcome: Outcome) => void = () => undefined,
 ): Promise<Outcome[]> {
   const schemas = schemasOf(spec);
   const outcomes: Outcome[] = [];
@@ -21,7 +21,7 @@ export async function runChecks(
     const check = checks[index] as Check;
     const outcome = await runCheck(check, (servers) => new CheckContext(spec, servers, profileOf(check), schemas), target);
     outcomes[index] = outcome;
-    tell(outcome);
+    onOutcome(outcome);
   };
   const isBeside = (index: number) => target.parallel > 1 && checks[index]?.waits === true;
   const queue = [...checks.keys()].filter((index) => !isBeside(index));

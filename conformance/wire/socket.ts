@@ -26,19 +26,19 @@ export async function openSocket({ url, headers, offer, localAddress }: OpenOpti
     ...(localAddress === undefined ? {} : { localAddress }),
   });
   const peer = new SocketPeer(socket);
-  const refused = Promise.withResolvers<HttpResponse>();
+  const rejected = Promise.withResolvers<HttpResponse>();
   socket.on("unexpected-response", (_request, response) => {
-    refusalOf(response).then(refused.resolve, refused.reject);
+    rejectionOf(response).then(rejected.resolve, rejected.reject);
   });
   const opened = once(socket, "open").then(
     () => peer,
     (error: Error): HttpResponse => ({ status: NO_ANSWER, headers: {}, body: error.message }),
   );
-  return Promise.race([opened, refused.promise]);
+  return Promise.race([opened, rejected.promise]);
 }
 
 /** @throws Error if the body is not complete in time */
-async function refusalOf(response: IncomingMessage): Promise<HttpResponse> {
+async function rejectionOf(response: IncomingMessage): Promise<HttpResponse> {
   addAbortSignal(AbortSignal.timeout(HANDSHAKE_MS), response);
   return { status: response.statusCode ?? 0, headers: headersOf(response), body: jsonOr(await bodyOf(response)) };
 }

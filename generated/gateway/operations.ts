@@ -2850,7 +2850,7 @@ export interface TenantsOperations<Call> {
   readonly resume: (input: TenantsResumeInput, call: Call) => Promise<TenantsResumeResult>;
 
   /**
-   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
+   * Archives a tenant. It stops like a suspended one, but its clients are asked not to retry. Fails with `CONFLICT` from the start of a
    * purge.
    */
   readonly archive: (input: TenantsArchiveInput, call: Call) => Promise<TenantsArchiveResult>;

@@ -45,7 +45,7 @@ export interface AcpAgent {
   silenceMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and are told about them in their first prompt.
+   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Price of the agent's turns. Without it they are free. */
@@ -867,7 +867,7 @@ export interface AutomationPatch {
 }
 
 /**
- * Rule for telling the creator of an automation what the agent has answered, by the channels of their notification settings: never, always, or
+ * Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or
  * unless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that
  * somebody has to know.
  */
@@ -1442,7 +1442,7 @@ export interface DemoAgent {
   silenceMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and are told about them in their first prompt.
+   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Price of the agent's turns. Without it they are free. */
@@ -1565,7 +1565,7 @@ export interface EnsembleAgent {
   silenceMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and are told about them in their first prompt.
+   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Price of the agent's turns. Without it they are free. */
@@ -4058,7 +4058,7 @@ export interface PodiumAgent {
   silenceMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and are told about them in their first prompt.
+   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Price of the agent's turns. Without it they are free. */
@@ -4131,7 +4131,7 @@ export interface PreferencesPatch {
 
 /** Problem details of an error (RFC 9457). */
 export interface ProblemDetails {
-  /** Always `about:blank`. Use `code` to tell errors apart. */
+  /** Always `about:blank`. Use `code` to distinguish errors. */
   type: string;
   /** Name of the HTTP status, for example `Not Found`. */
   title: string;

@@ -60,7 +60,7 @@ export class Program {
   }
 
   /** Writes a value to the program's standard input. */
-  tell(value: unknown): void {
+  send(value: unknown): void {
     this.child.stdin?.write(`${JSON.stringify(value)}\n`);
   }
 

@@ -40,7 +40,7 @@ export async function bundleConcordance(folder: string): Promise<void> {
   await recordSources(folder, output);
 }
 
-/** Writes the list of files by which `bundled` tells whether a bundle is up to date. @param others further files, by absolute path */
+/** Writes the list of files by which `bundled` decides whether a bundle is up to date. @param others further files, by absolute path */
 export async function recordSources(folder: string, output: RolldownOutput["output"], others: readonly string[] = []): Promise<void> {
   const modules = output.flatMap((part) => (part.type === "chunk" ? part.moduleIds : []));
   const files = [...modules, ...others].filter((id) => id.startsWith(ROOT));

@@ -11,7 +11,7 @@ interface Schema {
 }
 
 /**
- * Names the property that tells the members of a union apart, so that generated clients select a member by it instead of trying one
+ * Names the property that distinguishes the members of a union, so that generated clients select a member by it instead of trying one
  * after another. Only one member can match, so `anyOf` becomes `oneOf`, which more generators support.
  */
 export function withDiscriminators<T>(openapi: T, protocol: ProtocolModel): T {

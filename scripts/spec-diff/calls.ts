@@ -11,10 +11,10 @@ const nameOf = ({ name }: { name: string }) => name;
 export function compareCalls(changes: Changes, schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
   compareMethods(changes, schemas, before, after);
   compareClientMethods(changes, schemas, before.clientMethods ?? [], after.clientMethods ?? []);
-  const told = paired(before.notifications, after.notifications, nameOf);
-  for (const { name } of told.removed) changes.breaks("notification-removed", name, name, undefined, "clients rely on it");
-  for (const { name } of told.added) changes.keeps("notification-added", name, undefined, name, "clients ignore unknown notifications");
-  for (const [old, now] of told.both) compareParameters(changes, schemas, now.name, [before, old], [after, now], "server");
+  const notified = paired(before.notifications, after.notifications, nameOf);
+  for (const { name } of notified.removed) changes.breaks("notification-removed", name, name, undefined, "clients rely on it");
+  for (const { name } of notified.added) changes.keeps("notification-added", name, undefined, name, "clients ignore unknown notifications");
+  for (const [old, now] of notified.both) compareParameters(changes, schemas, now.name, [before, old], [after, now], "server");
   const sent = paired(before.clientNotifications ?? [], after.clientNotifications ?? [], nameOf);
   for (const { name } of sent.removed) {
     changes.breaks("client-notification-removed", name, name, undefined, "clients still send it, and it is ignored");

@@ -51,9 +51,9 @@ export function classify(before: SpecVersion, after: SpecVersion): ProtocolChang
   ];
 }
 
-function alone(tell: (changes: Changes) => void): Change[] {
+function alone(record: (changes: Changes) => void): Change[] {
   const changes = new Changes();
-  tell(changes);
+  record(changes);
   return changes.all;
 }
 
@@ -97,9 +97,9 @@ function compareMessages(changes: Changes, schemas: SchemaComparison, before: Pr
     const { type } = now;
     compareNaming(changes, old, now);
     compareReplies(changes, old, now, before, after);
-    const told = paired(old.announces, now.announces, ({ event, topic }) => `${event} to ${topic}`);
-    for (const one of told.removed) changes.breaks("announcement-removed", type, one, undefined, "clients rely on it");
-    for (const one of told.added) changes.keeps("announcement-added", type, undefined, one, "clients ignore unexpected events");
+    const announced = paired(old.announces, now.announces, ({ event, topic }) => `${event} to ${topic}`);
+    for (const one of announced.removed) changes.breaks("announcement-removed", type, one, undefined, "clients rely on it");
+    for (const one of announced.added) changes.keeps("announcement-added", type, undefined, one, "clients ignore unexpected events");
     comparePermission(changes, type, old.permission, now.permission);
     compareConditional(changes, type, old.permissionWhen, now.permissionWhen);
     compareCheck(changes, "session-check-changed", type, old.sessionProperty, now.sessionProperty);

@@ -19,9 +19,9 @@ export function asJson(ref: string, commit: string, protocols: readonly Protocol
 
 /** Formats the comparison as text, breaking changes first. */
 export function asText(ref: string, protocols: readonly ProtocolChanges[]): string {
-  const told = protocols.filter(({ changes }) => changes.length > 0);
-  if (told.length === 0) return `The spec has not changed since ${ref}.`;
-  return [...told.map(sectionOf), verdict(ref, protocols)].join("\n\n");
+  const changed = protocols.filter(({ changes }) => changes.length > 0);
+  if (changed.length === 0) return `The spec has not changed since ${ref}.`;
+  return [...changed.map(sectionOf), verdict(ref, protocols)].join("\n\n");
 }
 
 function sectionOf(protocol: ProtocolChanges): string {

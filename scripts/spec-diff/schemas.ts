@@ -29,7 +29,7 @@ const FORMS = [
   ...["pattern", "format", "uniqueItems", "contentSchema", "contains", "propertyNames", "patternProperties", "dependentRequired"],
   ...["dependentSchemas", "if", "then", "else", "unevaluatedItems", "unevaluatedProperties"],
 ];
-/** Keywords that tell how to read a text. With another one it means something else. */
+/** Keywords that define how to read a text. With another one it means something else. */
 const ENCODINGS = ["contentEncoding", "contentMediaType"];
 /** Patterns that every text matches. */
 const ANY_TEXT = new Set<unknown>(["", ".*", "^.*$", "[\\s\\S]*", "^[\\s\\S]*$"]);

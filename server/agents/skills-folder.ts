@@ -4,7 +4,7 @@ import type { AgentConfig } from "../../generated/gateway/types.ts";
 export interface SkillsFolder {
   /** Path relative to the workspace. */
   readonly path: string;
-  /** Whether the agent reads the folder by itself. Others have to be told about each skill. */
+  /** Whether the agent reads the folder by itself. Others have to be informed of each skill. */
   readonly isRead: boolean;
 }
 

@@ -31,7 +31,7 @@ import type { Modules } from "./modules.ts";
 export interface Transports {
   /** Serves requests from now on. */
   open(): Promise<void>;
-  /** Rejects new work, and tells every client that the gateway shuts down. */
+  /** Rejects new work, and notifies every client that the gateway shuts down. */
   announceShutdown(reason: string): void;
   /** Closes the connections of this gateway's own clients, rejects new ones, and gives up its rooms. Other gateways are still served. */
   closeClientConnections(reason: string): Promise<void>;

@@ -89,7 +89,7 @@ export class CreditLedger {
     await this.#storage.applyWal({ tenantId });
     const second = await this.#tryReserve(reservation, limits);
     if (second !== null) return second;
-    throw await this.#refusal(reservation, limits);
+    throw await this.#rejection(reservation, limits);
   }
 
   /** Reserves what the turn lacks, if balance and limits allow it. Returns null if it has reserved nothing. */
@@ -110,7 +110,7 @@ export class CreditLedger {
   }
 
   /** Returns the error that says why nothing was reserved. */
-  async #refusal(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
+  async #rejection(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
     const { tenantId, sessionId, least } = reservation;
     const { reserved, isCharged } = await this.#state(reservation);
     for (const { period, name, userId, hard, endsAt } of limits) {

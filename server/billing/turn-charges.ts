@@ -132,7 +132,7 @@ export class TurnCharges {
     await account.reserving;
     if (next === undefined) return;
     account.isAnnounced = true;
-    await this.#unlessRefused(account, () => this.#reserveFor(account, next));
+    await this.#unlessRejected(account, () => this.#reserveFor(account, next));
   }
 
   /** Called when the agent receives a turn, or continues one that it has started by itself. */
@@ -173,7 +173,7 @@ export class TurnCharges {
     account.spent = total;
     account.usage = usage;
     if (account.isAnnounced) return;
-    account.reserving ??= this.#unlessRefused(account, () => this.#reserveMore(account)).finally(() => {
+    account.reserving ??= this.#unlessRejected(account, () => this.#reserveMore(account)).finally(() => {
       account.reserving = null;
     });
   }
@@ -207,7 +207,7 @@ export class TurnCharges {
   }
 
   /** Reserves credits. Calls `onUnfunded` if that is rejected. */
-  async #unlessRefused(account: Account, reserve: () => Promise<void>): Promise<void> {
+  async #unlessRejected(account: Account, reserve: () => Promise<void>): Promise<void> {
     const { onUnfunded, log } = this.#options;
     if (account.isUnfunded) return;
     try {

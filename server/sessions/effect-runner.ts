@@ -73,19 +73,19 @@ export class EffectRunner {
    */
   async #promptUnreserved(turn: AcceptedTurn): Promise<void> {
     const { turnId, startedBy } = turn;
-    let refusal: GatewayError | null = null;
+    let rejection: GatewayError | null = null;
     try {
       await this.#charges.reserve(turn);
     } catch (error) {
-      if (error instanceof GatewayError) refusal = error;
+      if (error instanceof GatewayError) rejection = error;
       else this.#logger.warn({ error }, "reserving credits failed");
     }
-    if (refusal === null) this.#prompt(turn);
+    if (rejection === null) this.#prompt(turn);
     else if (startedBy === "agent") {
       this.#prompt(turn);
       if (this.#loop.state.active?.turn.turnId === turnId) this.#loop.dispatch({ kind: "stop", userId: SYSTEM_USER });
     } else {
-      const { code, message } = refusal;
+      const { code, message } = rejection;
       this.#loop.dispatch({ kind: "finished", turnId, outcome: { kind: "failed", code, message } });
       this.#driver.reportUnpromptedActivity();
     }

@@ -71,7 +71,7 @@ model AgentEntry<Runtime extends string> {
 
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and are told about them in their first prompt.
+   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   @minLength(1)
   @maxLength(200)

@@ -171,7 +171,7 @@ enum CatchUpPolicy {
 }
 
 /**
- * Rule for telling the creator of an automation what the agent has answered, by the channels of their notification settings: never, always, or
+ * Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or
  * unless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that
  * somebody has to know.
  */

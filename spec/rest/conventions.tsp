@@ -4,7 +4,7 @@ namespace Diminuendo;
 
 /** Problem details of an error (RFC 9457). */
 model ProblemDetails {
-  /** Always `about:blank`. Use `code` to tell errors apart. */
+  /** Always `about:blank`. Use `code` to distinguish errors. */
   type: string;
 
   /** Name of the HTTP status, for example `Not Found`. */

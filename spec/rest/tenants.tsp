@@ -195,7 +195,7 @@ interface Tenants {
   resume(@path tenantId: TenantId, ...IdempotentRequest): Versioned<Tenant> | Problem;
 
   /**
-   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
+   * Archives a tenant. It stops like a suspended one, but its clients are asked not to retry. Fails with `CONFLICT` from the start of a
    * purge.
    */
   @post

@@ -106,8 +106,8 @@ export class Bridge implements UplinkOwner {
 
   /** Handles an unreadable line from the editor. */
   receiveUnreadable(fault: LineFault): void {
-    const refused = fault === "too-long" ? tooLarge() : rejection("INVALID_JSON", "The message is not valid UTF-8.");
-    this.#ports.toEditor(answerText("null", refused));
+    const rejected = fault === "too-long" ? tooLarge() : rejection("INVALID_JSON", "The message is not valid UTF-8.");
+    this.#ports.toEditor(answerText("null", rejected));
   }
 
   /** Handles a message from the gateway. */
@@ -157,7 +157,7 @@ export class Bridge implements UplinkOwner {
     if (this.#state !== "new") this.#state = "away";
   }
 
-  refused(reason: string): void {
+  rejected(reason: string): void {
     this.#requests.end();
     this.#failAll(rejection("AUTH_FAILED", `${reason}. The gateway at ${this.#gateway} requires a valid token.`));
   }
@@ -174,15 +174,15 @@ export class Bridge implements UplinkOwner {
     }
     const call = this.#calls.add(id, method, addFields(method, params, this.#additions));
     const bytes = Buffer.byteLength(textOfCall(call));
-    const refused = this.#refusalOf(call, bytes);
-    if (refused !== null) this.#calls.settle(call, refused);
+    const rejected = this.#rejectionOf(call, bytes);
+    if (rejected !== null) this.#calls.settle(call, rejected);
     else if (this.#calls.passes(call)) this.#calls.send(call);
     else if (this.#uplink.isRejected) this.#authenticateAgain(call);
     else call.waitingBytes = bytes;
   }
 
   /** Returns the error for a call that can be neither sent nor queued; null if it can. */
-  #refusalOf(call: OpenCall, bytes: number): Outcome | null {
+  #rejectionOf(call: OpenCall, bytes: number): Outcome | null {
     if (this.#state === "new" && this.#initialize === null) return rejection("INVALID_REQUEST", "Call initialize first.");
     if (bytes > LIMITS.acpFrameBytes) return tooLarge();
     if (this.#uplink.isRejected) {

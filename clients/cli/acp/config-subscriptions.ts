@@ -7,11 +7,11 @@ interface Subscription {
   isTaken: boolean;
   /**
    * Revision of the last change sent to the editor. Changes of lower revisions were all sent, those of this one if they are in
-   * `told`. Undefined if unknown.
+   * `delivered`. Undefined if unknown.
    */
   revision: number | undefined;
   /** Changes of `revision` that were sent, by key and version, as several may share a revision. */
-  told: Set<string>;
+  delivered: Set<string>;
 }
 
 /** The editor's configuration subscriptions, with the changes that it has received. */
@@ -24,7 +24,7 @@ export class ConfigSubscriptions {
     const since = countOf(fieldsOf(params)["since"]);
     const known = this.#subscriptions.get(scopeKey(target));
     if (known !== undefined && since === undefined) return;
-    this.#subscriptions.set(scopeKey(target), { target, isTaken: known?.isTaken ?? false, revision: since, told: new Set() });
+    this.#subscriptions.set(scopeKey(target), { target, isTaken: known?.isTaken ?? false, revision: since, delivered: new Set() });
   }
 
   /** A `config/subscribe` has succeeded. */
@@ -54,10 +54,10 @@ export class ConfigSubscriptions {
   get toResume(): Fields[] {
     return [...this.#subscriptions.values()]
       .filter(({ isTaken }) => isTaken)
-      .map(({ target, revision, told }) => {
+      .map(({ target, revision, delivered }) => {
         // The last revision may be incomplete, so it is requested again.
         if (revision === undefined) return target;
-        return { ...target, since: told.size === 0 ? revision : Math.max(0, revision - 1) };
+        return { ...target, since: delivered.size === 0 ? revision : Math.max(0, revision - 1) };
       });
   }
 
@@ -70,11 +70,11 @@ export class ConfigSubscriptions {
     const change = JSON.stringify([key, version]);
     if (subscription.revision === undefined || revision > subscription.revision) {
       subscription.revision = revision;
-      subscription.told = new Set([change]);
+      subscription.delivered = new Set([change]);
       return true;
     }
-    if (revision < subscription.revision || subscription.told.has(change)) return false;
-    subscription.told.add(change);
+    if (revision < subscription.revision || subscription.delivered.has(change)) return false;
+    subscription.delivered.add(change);
     return true;
   }
 }

@@ -10,18 +10,22 @@ export interface LinkLoss {
   readonly isRejection: boolean;
 }
 
-const REFUSALS: readonly number[] = [CLOSE_CODES.NOT_AUTHENTICATED, CLOSE_CODES.FORBIDDEN];
-const REFUSING_STATUSES = [401, 403];
+const REJECTIONS: readonly number[] = [CLOSE_CODES.NOT_AUTHENTICATED, CLOSE_CODES.FORBIDDEN];
+const REJECTING_STATUSES = [401, 403];
 
 /** Returns the reason for a closed connection. Pure. */
 export function afterClose(code: number, words: string): LinkLoss {
   const reason = `The connection to the gateway was closed (${code}${words && `: ${words.replace(/\.$/, "")}`})`;
-  return { reason, reconnect: reconnectAfter(code), isRejection: REFUSALS.includes(code) };
+  return { reason, reconnect: reconnectAfter(code), isRejection: REJECTIONS.includes(code) };
 }
 
 /** Returns the reason for an HTTP error response. Pure. */
 export function afterStatus(status: number): LinkLoss {
-  return { reason: `The gateway responded with HTTP status ${status}`, reconnect: "soon", isRejection: REFUSING_STATUSES.includes(status) };
+  return {
+    reason: `The gateway responded with HTTP status ${status}`,
+    reconnect: "soon",
+    isRejection: REJECTING_STATUSES.includes(status),
+  };
 }
 
 /** Returns the reason for a failed connection. Pure. */

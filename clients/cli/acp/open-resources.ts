@@ -45,7 +45,7 @@ export class OpenResources {
 
   /** A call of the editor was answered. */
   answered(call: OpenCall, outcome: Outcome): void {
-    if ("error" in outcome) this.#refused(call);
+    if ("error" in outcome) this.#rejected(call);
     else this.#succeeded(call, outcome.result);
   }
 
@@ -111,7 +111,7 @@ export class OpenResources {
     };
   }
 
-  #refused(call: OpenCall): void {
+  #rejected(call: OpenCall): void {
     if (call.method === "config/subscribe") this.#subscriptions.refused(call.params);
     else this.#sessions.failed(call);
   }

@@ -29,15 +29,15 @@ export function readMessage(text: string): RpcMessage {
   } catch {
     return { kind: "refused", id: "null", code: "INVALID_JSON", message: "The message is not valid JSON." };
   }
-  if (Array.isArray(value)) return refused("null", "Batches are not supported. Send one message at a time.");
-  if (!isFields(value)) return refused("null", "The message must be a JSON object.");
+  if (Array.isArray(value)) return rejected("null", "Batches are not supported. Send one message at a time.");
+  if (!isFields(value)) return rejected("null", "The message must be a JSON object.");
   const id = value["id"] === undefined ? undefined : idText(value["id"], text, (message) => message["id"]);
-  if (id === null) return refused("null", "The id must be a string, an integer or null.");
-  if (value["jsonrpc"] !== "2.0") return refused(id, 'The field jsonrpc must be "2.0".');
+  if (id === null) return rejected("null", "The id must be a string, an integer or null.");
+  if (value["jsonrpc"] !== "2.0") return rejected(id, 'The field jsonrpc must be "2.0".');
   const { method, params } = value;
   if (typeof method === "string") return id === undefined ? { kind: "notification", method, params } : { kind: "call", id, method, params };
   if (method !== undefined || id === undefined || "result" in value === "error" in value) {
-    return refused(id, "The message must have a method, or be a response with either a result or an error.");
+    return rejected(id, "The message must have a method, or be a response with either a result or an error.");
   }
   if ("error" in value) return { kind: "answer", id, outcome: { error: value["error"] as RpcError } };
   return { kind: "answer", id, outcome: { result: value["result"] } };
@@ -83,7 +83,7 @@ function paramsText(params: unknown): string {
   return params === undefined ? "" : `,"params":${JSON.stringify(params)}`;
 }
 
-function refused(id: IdText | undefined, message: string): RpcMessage {
+function rejected(id: IdText | undefined, message: string): RpcMessage {
   return { kind: "refused", id: id ?? "null", code: "INVALID_REQUEST", message };
 }
 

@@ -23,10 +23,10 @@ export interface UplinkPorts {
 export interface UplinkOwner {
   /** A connection was opened. No messages were sent on it yet. */
   connected(): void;
-  /** The connection was lost or could not be opened. The uplink reconnects, unless `refused` follows. */
+  /** The connection was lost or could not be opened. The uplink reconnects, unless `rejected` follows. */
   lost(loss: LinkLoss): void;
   /** The gateway rejected the token, or requires one. */
-  refused(reason: string): void;
+  rejected(reason: string): void;
   /** The gateway was not reachable in time. Called for the first connection only. */
   unreachable(reason: string): void;
 }
@@ -125,7 +125,7 @@ export class Uplink {
     this.#owner.lost(loss);
     // The owner may have stopped the uplink.
     if (!this.#isWanted) return;
-    if (loss.isRejection) this.#refused(loss.reason);
+    if (loss.isRejection) this.#rejected(loss.reason);
     else this.#connectAfter(loss);
   }
 
@@ -150,7 +150,7 @@ export class Uplink {
     this.#cancelConnect = this.#ports.schedule(delay, () => this.#ports.connect(this.#token));
   }
 
-  #refused(reason: string): void {
+  #rejected(reason: string): void {
     const fresh = this.#isEditorsToken ? null : this.#ports.readToken();
     if (fresh !== null && fresh !== this.#token) {
       this.#token = fresh;
@@ -164,7 +164,7 @@ export class Uplink {
       this.#isWanted = false;
       this.#isRejected = true;
       this.#ports.note(`${reason}; the gateway requires another token`);
-      this.#owner.refused(reason);
+      this.#owner.rejected(reason);
     }
   }
 }

@@ -35,19 +35,19 @@ export function makeCall(router: Router, method: StreamMethod, params: RoutingPa
 /** Returns the parameters of a call as JSON. @throws ConcordanceError TOO_LARGE, INVALID_JSON if they do not fit into a frame */
 export function encodeParams(params: object): string {
   const text = JSON.stringify(params);
-  refuseTooLarge(text);
-  refuseTooDeep(text);
+  rejectTooLarge(text);
+  rejectTooDeep(text);
   return text;
 }
 
-function refuseTooLarge(text: string): void {
+function rejectTooLarge(text: string): void {
   const most = LIMITS.frameBytes - ENVELOPE_BYTES;
   // A UTF-16 code unit takes at most three bytes in UTF-8.
   if (text.length * 3 <= most || Buffer.byteLength(text) <= most) return;
   throw new ConcordanceError("TOO_LARGE", `Message exceeds the maximum size of ${LIMITS.frameBytes} bytes.`);
 }
 
-function refuseTooDeep(text: string): void {
+function rejectTooDeep(text: string): void {
   const most = LIMITS.jsonNesting - ENVELOPE_LEVELS;
   if (text.length <= most * 2 || !isDeeper(text, most)) return;
   throw new ConcordanceError("INVALID_JSON", `Arrays and objects are nested deeper than ${LIMITS.jsonNesting} levels.`);

@@ -17,7 +17,7 @@ import "./styles/index.css";
 /** Time after the first connection at which preferences, dialogs and further pages are loaded, in ms. The page does not wait for them. */
 const LATER_MS = 1000;
 
-// First, because a client that does not connect rejects what the page asks for. Its state tells why it cannot.
+// First, because a client that does not connect rejects what the page asks for. Its state shows why it cannot.
 client.connect().catch(() => undefined);
 
 const element = document.querySelector("#console");

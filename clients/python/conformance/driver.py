@@ -108,7 +108,7 @@ class User:
 
     def _changed(self, change: StateChange) -> None:
         retry_in_ms = None if change.retry_in is None else change.retry_in * 1000
-        self._write({"state": change.state, "error": told(change.error), "retryInMs": retry_in_ms})
+        self._write({"state": change.state, "error": describe_error(change.error), "retryInMs": retry_in_ms})
 
     async def _join(self, command: Mapping[str, Any]) -> Any:
         name = command["as"]
@@ -162,22 +162,22 @@ class User:
 
 def item_of(item: Any) -> Any:
     if isinstance(item, Ended):
-        return {"type": "ended", "error": told(item.error)}
+        return {"type": "ended", "error": describe_error(item.error)}
     return {"type": "reset", "epoch": item["snapshot"]["epoch"]} if item["type"] == "reset" else item
 
 
-def told(error: BaseException | None) -> dict[str, Any] | None:
+def describe_error(error: BaseException | None) -> dict[str, Any] | None:
     """Describes an error as the SDK's user sees it."""
     if error is None:
         return None
-    tale: dict[str, Any] = {"class": type(error).__name__, "message": str(error), "cause": told(error.__cause__)}
+    description: dict[str, Any] = {"class": type(error).__name__, "message": str(error), "cause": describe_error(error.__cause__)}
     if isinstance(error, GatewayError):
-        tale.update(code=error.code, message=error.message, retryable=error.retryable, details=list(error.details))
+        description.update(code=error.code, message=error.message, retryable=error.retryable, details=list(error.details))
         if error.message_type is not None:
-            tale["messageType"] = error.message_type
+            description["messageType"] = error.message_type
         if error.retry_after is not None:
-            tale["retryAfterMs"] = error.retry_after * 1000
-    return tale
+            description["retryAfterMs"] = error.retry_after * 1000
+    return description
 
 
 async def settle() -> None:
@@ -195,7 +195,7 @@ async def main() -> None:
         try:
             result = await user.obey(command)
         except Exception as error:
-            write({"id": command["id"], "error": told(error)})
+            write({"id": command["id"], "error": describe_error(error)})
         else:
             write({"id": command["id"], "result": result})
 

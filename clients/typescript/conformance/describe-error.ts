@@ -4,8 +4,8 @@ import { GatewayError } from "../src/index.ts";
 export function describeError(error: Error | null): object | null {
   if (error === null) return null;
   const { name, message, cause } = error;
-  const told = { class: name, message, cause: cause instanceof Error ? describeError(cause) : null };
-  if (!(error instanceof GatewayError)) return told;
+  const description = { class: name, message, cause: cause instanceof Error ? describeError(cause) : null };
+  if (!(error instanceof GatewayError)) return description;
   const { code, messageType, retryable, retryAfterMs, details } = error;
-  return { ...told, code, messageType, retryable, retryAfterMs, details };
+  return { ...description, code, messageType, retryable, retryAfterMs, details };
 }

@@ -11,11 +11,11 @@ globalThis.inPage = {
     const changes = watcher.subscribe({ scope: "user" });
     await changes.opened;
     for (const value of values) await writer.set({ scope: "user", key: "theme", value });
-    const told = [];
-    for await (const { value } of changes) if (told.push(value) === values.length) break;
+    const received = [];
+    for await (const { value } of changes) if (received.push(value) === values.length) break;
     writer.close();
     watcher.close();
-    return told;
+    return received;
   },
 
   /** All events received from the session. */

@@ -30,10 +30,10 @@ export function checkWrites(history: readonly Entry[], log: readonly Change[]): 
 function askedOf(entry: Entry): Asked[] {
   const { op, namespace, key, args, result } = entry;
   if (op === "get" || op === "list" || op === "expire") return [];
-  const refused = result === "unknown" || "error" in result;
-  if (op === "batch") return [{ entry, writes: args.operations, results: refused || !("results" in result) ? null : result.results }];
+  const rejected = result === "unknown" || "error" in result;
+  if (op === "batch") return [{ entry, writes: args.operations, results: rejected || !("results" in result) ? null : result.results }];
   const write: Write = op === "set" ? { op, namespace, key, value: args.value } : { op, namespace, key };
-  return [{ entry, writes: [write], results: refused ? null : [result as { version: number }] }];
+  return [{ entry, writes: [write], results: rejected ? null : [result as { version: number }] }];
 }
 
 function* checkEach(asked: readonly Asked[], log: readonly Change[]): Generator<string> {

@@ -52,16 +52,16 @@ export class FaultScheduler {
   }
 
   #begin(name: FaultName): void {
-    this.#tell(`${name} started`);
+    this.#report(`${name} started`);
     const fault = FAULTS[name].run(this.#context).then((isDone) => {
       this.#underWay.delete(fault);
-      this.#tell(`${name} ${isDone ? "ended" : "skipped"}`);
+      this.#report(`${name} ${isDone ? "ended" : "skipped"}`);
       if (isDone) this.done.set(name, (this.done.get(name) ?? 0) + 1);
     });
     this.#underWay.add(fault);
   }
 
-  #tell(what: string): void {
+  #report(what: string): void {
     this.log.push(`${new Date().toISOString()} ${what}\n`);
   }
 }

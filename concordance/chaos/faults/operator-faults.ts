@@ -51,7 +51,7 @@ export async function putOldFolderBack(context: FaultContext, node: ChaosNode): 
   });
 }
 
-/** Starts a node. Returns whether it reports that it has lost data, either at once or as soon as another node tells it. */
+/** Starts a node. Returns whether it reports that it has lost data, either at once or as soon as another node reports it. */
 async function noticesLoss(node: ChaosNode): Promise<boolean> {
   try {
     await node.start();

@@ -12,7 +12,7 @@ export type LinkFault =
 
 /** Current state of one direction. */
 export interface LinkState {
-  readonly isRefused: boolean;
+  readonly isRejected: boolean;
   readonly isSilent: boolean;
   readonly delayMs: number;
 }
@@ -27,10 +27,10 @@ export class Links {
     // Use a separate object per call, so that removing one obstacle keeps equal ones.
     const own = { ...obstacle };
     for (const direction of directions) this.#at(direction).add(own);
-    this.#tell();
+    this.#notify();
     return () => {
       for (const direction of directions) this.#at(direction).delete(own);
-      this.#tell();
+      this.#notify();
     };
   }
 
@@ -38,7 +38,7 @@ export class Links {
     const there = [...this.#at([from, to])];
     const back = [...this.#at([to, from])];
     return {
-      isRefused: [...there, ...back].some(({ kind }) => kind === "refuse"),
+      isRejected: [...there, ...back].some(({ kind }) => kind === "refuse"),
       isSilent: there.some(({ kind }) => kind === "silence"),
       delayMs: there.reduce((most, obstacle) => (obstacle.kind === "delay" ? Math.max(most, obstacle.ms) : most), 0),
     };
@@ -57,7 +57,7 @@ export class Links {
     return obstacles;
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

@@ -111,7 +111,7 @@ class Connection {
 
   changed(): void {
     const { links, caller, owner } = this.#options;
-    if (links.stateOf(caller, owner).isRefused) this.end();
+    if (links.stateOf(caller, owner).isRejected) this.end();
     else for (const lane of this.#lanes) lane.pump();
   }
 

@@ -98,7 +98,7 @@ export class Watcher {
 
   #onMessage({ id, result, error, method, params }: Frame): void {
     if (id === 1) {
-      if (error !== undefined) this.#refused(error.data);
+      if (error !== undefined) this.#rejected(error.data);
       else if (result !== undefined) this.#subscribed(result.revision);
     } else if (method === "watch/change" && params !== undefined) {
       this.#change(params);
@@ -121,7 +121,7 @@ export class Watcher {
    * Handles a rejected subscription. `COMPACTED` is always wrong, also from a node that lags: it has to wait until it has reached the
    * revision.
    */
-  #refused({ code, compactedTo = 0 }: ErrorData): void {
+  #rejected({ code, compactedTo = 0 }: ErrorData): void {
     const since = this.#cursor?.complete ?? 0;
     if (code === "COMPACTED") this.problems.push(`The changes after revision ${since} have been compacted up to ${compactedTo}.`);
     else if (!["NO_LEADER", "SHUTTING_DOWN", "STORAGE_FAILED"].includes(code))

@@ -16,7 +16,7 @@ const write = z.discriminatedUnion("op", [
 ]);
 
 const conflict = z.object({ error: z.literal("CAS_CONFLICT"), currentVersion: version });
-const refused = z.object({ error: z.string().refine((code) => code !== "CAS_CONFLICT", "a conflict requires currentVersion") });
+const rejected = z.object({ error: z.string().refine((code) => code !== "CAS_CONFLICT", "a conflict requires currentVersion") });
 const written = z.object({ version });
 const deleted = z.object({ deleted: z.boolean(), version: version.exactOptional() });
 const results = z.object({ results: z.array(z.object({ deleted: z.boolean().exactOptional(), version: version.exactOptional() })) });
@@ -30,19 +30,19 @@ function line<Name extends string, Fields extends z.ZodRawShape, Result extends 
 
 const noKey = { key: z.string().default("") };
 const operation = z.discriminatedUnion("op", [
-  line("get", { ...key, args: z.object(read).default({}) }, z.union([found, refused])),
-  line("set", { ...key, args: z.object({ value: z.json(), cas }) }, z.union([written, conflict, refused])),
-  line("delete", { ...key, args: z.object({ cas }).default({}) }, z.union([deleted, conflict, refused])),
-  line("expire", { ...key, args: z.object({}).default({}) }, z.union([written, refused])),
+  line("get", { ...key, args: z.object(read).default({}) }, z.union([found, rejected])),
+  line("set", { ...key, args: z.object({ value: z.json(), cas }) }, z.union([written, conflict, rejected])),
+  line("delete", { ...key, args: z.object({ cas }).default({}) }, z.union([deleted, conflict, rejected])),
+  line("expire", { ...key, args: z.object({}).default({}) }, z.union([written, rejected])),
   line(
     "batch",
     { namespace: z.string().default(""), ...noKey, args: z.object({ operations: z.array(write).min(1) }) },
-    z.union([results, conflict, refused]),
+    z.union([results, conflict, rejected]),
   ),
   line(
     "list",
     { namespace: key.namespace, ...noKey, args: z.object({ ...read, prefix: z.string().exactOptional() }).default({}) },
-    z.union([listed, refused]),
+    z.union([listed, rejected]),
   ),
 ]);
 

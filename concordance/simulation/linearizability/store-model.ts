@@ -27,7 +27,7 @@ export function createStoreModel(operations: readonly Operation[]): Model<Cells,
     key: (cells) => Array.from(cells.values(), ({ version, value }) => `${version}=${value ?? ""}`).join(),
     touches: (operation) => (operation.op === "list" ? null : isWrite(operation) ? writesOf(operation).map(cellOf) : [cellOf(operation)]),
     effect: (operation) => (isWrite(operation) ? JSON.stringify(writesOf(operation).map((write) => effectOf(write, values))) : ""),
-    changesNothing: (operation) => !isWrite(operation) || toldOfNoChange(operation),
+    changesNothing: (operation) => !isWrite(operation) || reportsNoChange(operation),
     hopeless: (cells, operation) => (isWrite(operation) ? isWriteTooLate(cells, operation) : isReadTooLate(cells, operation, values)),
     namePart: nameOf,
     describe,
@@ -37,21 +37,21 @@ export function createStoreModel(operations: readonly Operation[]): Model<Cells,
 
 function afterWrite(cells: Cells, operation: WriteOperation, values: Values): Cells | undefined {
   const applied = apply(cells, writesOf(operation), values);
-  const told = reportedResult(operation);
-  if (told && !isAsTold(applied, told, writesOf(operation))) return undefined;
+  const reported = reportedResult(operation);
+  if (reported && !isAsReported(applied, reported, writesOf(operation))) return undefined;
   return "conflict" in applied ? cells : applied.cells;
 }
 
-function isAsTold(applied: Applied, told: ReportedResult, writes: readonly Write[]): boolean {
-  if ("conflict" in told) return "conflict" in applied && applied.conflict === told.conflict;
-  if ("conflict" in applied || told.results.length !== writes.length) return false;
+function isAsReported(applied: Applied, reported: ReportedResult, writes: readonly Write[]): boolean {
+  if ("conflict" in reported) return "conflict" in applied && applied.conflict === reported.conflict;
+  if ("conflict" in applied || reported.results.length !== writes.length) return false;
   return writes.every(({ op }, index) => {
-    const [did, said] = [applied.results[index], told.results[index]];
-    return did !== undefined && said !== undefined && isResultAsTold(op, did, said);
+    const [did, said] = [applied.results[index], reported.results[index]];
+    return did !== undefined && said !== undefined && isResultAsReported(op, did, said);
   });
 }
 
-function isResultAsTold(op: Write["op"], did: Required<Deleted>, said: Partial<Deleted>): boolean {
+function isResultAsReported(op: Write["op"], did: Required<Deleted>, said: Partial<Deleted>): boolean {
   const isSameVersion = said.version === undefined || said.version === did.version;
   const isSameDeletion = said.deleted === undefined || said.deleted === did.deleted;
   switch (op) {
@@ -90,24 +90,24 @@ function fitsList(
   });
 }
 
-function toldOfNoChange(operation: WriteOperation): boolean {
-  const told = reportedResult(operation);
+function reportsNoChange(operation: WriteOperation): boolean {
+  const reported = reportedResult(operation);
   return (
-    told !== null &&
-    ("conflict" in told ||
-      writesOf(operation).every(({ op }, at) => op === "check" || (op === "delete" && told.results[at]?.deleted === false)))
+    reported !== null &&
+    ("conflict" in reported ||
+      writesOf(operation).every(({ op }, at) => op === "check" || (op === "delete" && reported.results[at]?.deleted === false)))
   );
 }
 
 /** Versions only increase, so a reported version cannot fit a state beyond it. */
 function isWriteTooLate(cells: Cells, operation: WriteOperation): boolean {
-  const told = reportedResult(operation);
-  if (!told) return false;
+  const reported = reportedResult(operation);
+  if (!reported) return false;
   const writes = writesOf(operation);
   const versions = new Map(writes.map((write) => [cellOf(write), cells.get(cellOf(write)) ?? UNTOUCHED]));
-  if ("conflict" in told) return told.conflict > 0 && versions.values().every((cell) => cell.version > told.conflict);
+  if ("conflict" in reported) return reported.conflict > 0 && versions.values().every((cell) => cell.version > reported.conflict);
   return writes.some((write, index) => {
-    const said = told.results[index];
+    const said = reported.results[index];
     if (write.op === "check" || said?.version === undefined || said.deleted === false) return false;
     if (write.op === "delete" && said.deleted === undefined) return false;
     return (versions.get(cellOf(write)) ?? UNTOUCHED).version >= said.version;

@@ -23,7 +23,7 @@ export interface NotFound {
  * The operation failed for another reason, such as `READ_ONLY`. This asserts that it has no effect, now or later. If that is not
  * certain (timeout, lost connection), use "unknown".
  */
-export interface Refused {
+export interface Rejected {
   readonly error: string;
 }
 
@@ -58,7 +58,7 @@ interface Recorded<Op extends string, Args, Result> {
   readonly key: string;
   readonly args: Args;
   /** "unknown" if it may take effect at any time after its start, even after its end, or never. */
-  readonly result: Result | Refused | "unknown";
+  readonly result: Result | Rejected | "unknown";
   readonly start: Instant;
   /** Null if no response arrived before the end of the history. */
   readonly end: Instant | null;

@@ -1,6 +1,6 @@
 import type { Json, Operation } from "./types.ts";
 
-/** Represents all values that no read returned, because they cannot be told apart. */
+/** Represents all values that no read returned, because they cannot be distinguished. */
 export const NEVER_READ = 0;
 
 /** Assigns numbers to values, so that states are small and quick to compare. Equal JSON has equal numbers. */

@@ -4,7 +4,7 @@ import { CHANGE_LOG_CHECKS } from "./change-log.ts";
 import { CLUSTER_CHECKS } from "./cluster.ts";
 import { ENTRY_CHECKS } from "./entries.ts";
 import { LIMIT_CHECKS } from "./limits.ts";
-import { REFUSAL_CHECKS } from "./rejections.ts";
+import { REJECTION_CHECKS } from "./rejections.ts";
 import { SNAPSHOT_CHECKS } from "./snapshots.ts";
 import { WATCH_CHECKS } from "./watches.ts";
 
@@ -17,5 +17,5 @@ export const CONCORDANCE_CHECKS: readonly Check[] = [
   ...CHANGE_LOG_CHECKS,
   ...SNAPSHOT_CHECKS,
   ...CLUSTER_CHECKS,
-  ...REFUSAL_CHECKS,
+  ...REJECTION_CHECKS,
 ];

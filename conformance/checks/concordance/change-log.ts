@@ -55,8 +55,8 @@ export const CHANGE_LOG_CHECKS: Check[] = [
         "A change is missing or duplicated.",
       );
       const late = await openStream(context, "CC-WATCH-3");
-      const refused = await late.callMethod("watch/subscribe", { namespace, sinceRevision: compactedTo - 1 }, "CC-WATCH-3");
-      verifyMatch({ error: { code: -32006, data: { code: "COMPACTED", compactedTo } } }, refused, "CC-WATCH-3");
+      const rejected = await late.callMethod("watch/subscribe", { namespace, sinceRevision: compactedTo - 1 }, "CC-WATCH-3");
+      verifyMatch({ error: { code: -32006, data: { code: "COMPACTED", compactedTo } } }, rejected, "CC-WATCH-3");
       await resultOf(late, "watch/subscribe", { namespace, sinceRevision: compactedTo }, "CC-WATCH-3");
       const { revision } = await nextChange(late, "CC-WATCH-3");
       verifyEqual(revision, changes[0]?.["revision"], "CC-WATCH-3", "Wrong first change after the cursor.");

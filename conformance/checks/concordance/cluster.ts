@@ -90,9 +90,9 @@ export const CLUSTER_CHECKS: Check[] = [
       const lost = writers.flatMap((writer) => writer.acknowledged).filter((value) => !kept.has(value));
       verifyEqual(lost, [], "CC-CLUSTER-5", "Acknowledged writes were lost.");
       for (const { seen } of watchers) {
-        const told = seen.map(({ revision, value }) => [revision, value]);
+        const received = seen.map(({ revision, value }) => [revision, value]);
         const wanted = history.map(({ revision, value }) => [revision, value]);
-        verifyEqual(told, wanted, "CC-WATCH-1", "A watcher received wrong changes, or in the wrong order.");
+        verifyEqual(received, wanted, "CC-WATCH-1", "A watcher received wrong changes, or in the wrong order.");
       }
     },
   },
@@ -113,13 +113,13 @@ export const CLUSTER_CHECKS: Check[] = [
       isOver = true;
       await Promise.all(NODES.map((node) => context.servers.control("kill", "concordance", node)));
       await writing;
-      const told: Json[] = [];
+      const received: Json[] = [];
       for (let frame = await watcher.poll(1000); frame !== null; frame = await watcher.poll(1000)) {
-        if (frame["method"] === "watch/change") told.push((frame["params"] as JsonObject)["value"] as Json);
+        if (frame["method"] === "watch/change") received.push((frame["params"] as JsonObject)["value"] as Json);
       }
       await Promise.all(NODES.map((node) => context.servers.control("start", "concordance", node)));
       const kept = new Set((await allEntries(context, namespace, "CC-CLUSTER-5", "leader")).map(({ value }) => value));
-      const lost = [...acknowledged(), ...told].filter((value) => !kept.has(value));
+      const lost = [...acknowledged(), ...received].filter((value) => !kept.has(value));
       verifyEqual(lost, [], "CC-CLUSTER-5", "Writes that were acknowledged or reported to a watcher were lost.");
     },
   },

@@ -99,8 +99,8 @@ export const LIMIT_CHECKS: Check[] = [
       const path = `/api/v1/kv/${place.namespace}/${place.key}`;
       const put = (body: JsonObject) => context.request({ service: "concordance", method: "PUT", path, body });
       verifyMatch({ status: 200 }, (await put({ value: nested(levels - 1) })) as unknown as Json, RULE);
-      const refused = (await put({ value: nested(levels) })) as unknown as Json;
-      verifyMatch({ status: 400, body: { error: { code: "INVALID_JSON" } } }, refused, RULE);
+      const rejected = (await put({ value: nested(levels) })) as unknown as Json;
+      verifyMatch({ status: 400, body: { error: { code: "INVALID_JSON" } } }, rejected, RULE);
     },
   },
   {

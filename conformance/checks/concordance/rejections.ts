@@ -36,7 +36,7 @@ async function asleep(context: CheckContext, nodes: readonly number[], work: () 
 }
 
 /** Checks of errors that occur only when nodes fail or are overloaded. */
-export const REFUSAL_CHECKS: Check[] = [
+export const REJECTION_CHECKS: Check[] = [
   {
     id: "concordance-v1/cluster/one-change-at-a-time",
     covers: ["CC-CLUSTER-4"],
@@ -98,7 +98,7 @@ export const REFUSAL_CHECKS: Check[] = [
       const connection = await openStream(context, "CC-ERROR-1", leader);
       const most = context.limit("pendingProposals");
       const extra = 50;
-      let refused: string[] = [];
+      let rejected: string[] = [];
       await asleep(context, followers, async () => {
         const answers = await callAll(
           connection,
@@ -114,9 +114,9 @@ export const REFUSAL_CHECKS: Check[] = [
           "The rejected writes are not those above the limit.",
         );
         verifyMatch({ error: { code: -32011 } }, answers[most], "CC-ERROR-1");
-        refused = overloaded.map((at) => String(at).padStart(6, "0"));
+        rejected = overloaded.map((at) => String(at).padStart(6, "0"));
       });
-      const keys = refused.map((key) => ({ namespace, key }));
+      const keys = rejected.map((key) => ({ namespace, key }));
       const deadline = performance.now() + SLACK_MS;
       let answer = await connection.callMethod("kv/mget", { keys, consistency: "linearizable" }, "CC-ERROR-1");
       while (codeOf(answer) === "NO_LEADER" && performance.now() < deadline) {

@@ -77,9 +77,11 @@ export const WATCH_CHECKS: Check[] = [
       await resultOf(connection, "kv/set", { namespace: `${tenant}/${most}`, key: "k", value: 1 }, "CC-WATCH-6");
       await resultOf(connection, "kv/set", { namespace: `${tenant}/2`, key: "k", value: 2 }, "CC-WATCH-6");
       await resultOf(connection, "kv/set", { namespace: `${tenant}/1`, key: "k", value: 3 }, "CC-WATCH-5");
-      const told = connection.frames.filter(({ method }) => method === "watch/change").map(({ params }) => (params as JsonObject)["value"]);
-      if (told.length < 2) told.push(...(await valuesOf(connection, 2 - told.length, "CC-WATCH-6")));
-      verifyEqual(told, [1, 2], "CC-WATCH-6", "The subscriptions received the wrong changes.");
+      const received = connection.frames
+        .filter(({ method }) => method === "watch/change")
+        .map(({ params }) => (params as JsonObject)["value"]);
+      if (received.length < 2) received.push(...(await valuesOf(connection, 2 - received.length, "CC-WATCH-6")));
+      verifyEqual(received, [1, 2], "CC-WATCH-6", "The subscriptions received the wrong changes.");
     },
   },
   {

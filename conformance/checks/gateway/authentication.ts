@@ -47,10 +47,10 @@ export const AUTHENTICATION_CHECKS: readonly Check[] = [
         const answer = await guesser.ask({ type: "authenticate", token: `guess-${attempt}` }, "WS-AUTH-8");
         verifyMatch({ type: "error", code: "AUTH_FAILED" }, answer, "WS-AUTH-8");
       }
-      const refusal = await guesser.ask({ type: "authenticate", token: "guess" }, "WS-AUTH-8");
+      const rejection = await guesser.ask({ type: "authenticate", token: "guess" }, "WS-AUTH-8");
       const retryAfterMs = { $min: 1, $max: context.limit("authenticationWindow") };
-      verifyMatch({ type: "error", code: "AUTH_RATE_LIMITED", retryAfterMs }, refusal, "WS-AUTH-8");
-      await delay(Number(refusal["retryAfterMs"]));
+      verifyMatch({ type: "error", code: "AUTH_RATE_LIMITED", retryAfterMs }, rejection, "WS-AUTH-8");
+      await delay(Number(rejection["retryAfterMs"]));
       await context.connect();
     },
   },

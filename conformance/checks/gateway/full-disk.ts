@@ -25,10 +25,10 @@ export const FULL_DISK_CHECKS: readonly Check[] = [
       const before = await connection.ask({ type: "get_events", sessionId }, "WS-EVENTS-1");
       const server = await context.servers.process("gateway");
       await limitFileSize(server, 1);
-      const refused = await connection.ask({ type: "create_session", agentType: "echo" }, "WS-ERROR-1");
+      const rejected = await connection.ask({ type: "create_session", agentType: "echo" }, "WS-ERROR-1");
       verifyMatch(
         { type: "error", code: "INTERNAL", messageType: "create_session", retryAfterMs: { $optional: { $min: 1 } } },
-        refused,
+        rejected,
         "WS-ERROR-1",
       );
       verifyMatch({ type: "pong" }, await connection.ask({ type: "ping" }, "WS-ERROR-1"), "WS-ERROR-1");

@@ -60,8 +60,8 @@ export const JOINED_SESSIONS_CHECKS: readonly Check[] = [
         verifyMatch({ type: "state_snapshot" }, await pace.ask({ type: "join_session", sessionId }), "WS-JOIN-7");
       }
       const [first = "", more = ""] = [sessions[0], sessions[most]];
-      const refusal = await pace.ask({ type: "join_session", sessionId: more });
-      verifyMatch({ type: "error", code: "INVALID_STATE", messageType: "join_session" }, refusal, "WS-JOIN-7");
+      const rejection = await pace.ask({ type: "join_session", sessionId: more });
+      verifyMatch({ type: "error", code: "INVALID_STATE", messageType: "join_session" }, rejection, "WS-JOIN-7");
       verifyMatch({ type: "state_snapshot" }, await pace.ask({ type: "join_session", sessionId: first }), "WS-JOIN-7");
       verifyMatch({ type: "ack" }, await pace.ask({ type: "leave_session", sessionId: first }), "WS-JOIN-7");
       verifyMatch({ type: "state_snapshot" }, await pace.ask({ type: "join_session", sessionId: more }), "WS-JOIN-7");

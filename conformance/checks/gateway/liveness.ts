@@ -10,7 +10,7 @@ const HEARTBEATS = 2;
 /** Timeout for a close that the other side does not confirm. */
 const CLOSING_MS = 35_000;
 
-async function watchBeats(connection: Connection, interval: number): Promise<void> {
+async function watchHeartbeats(connection: Connection, interval: number): Promise<void> {
   let last = performance.now();
   for (let heartbeat = 1; heartbeat <= HEARTBEATS; heartbeat += 1) {
     const { ts } = await connection.until({ type: "heartbeat" }, "WS-BEAT-1", new Map(), interval + SLACK_MS);
@@ -32,7 +32,7 @@ export const LIVENESS_CHECKS: readonly Check[] = [
     waits: true,
     async run(context) {
       const connections = await Promise.all(["owner", "owner", "viewer"].map((as) => context.connect(as, () => false)));
-      await Promise.all(connections.map((connection) => watchBeats(connection, context.limit("heartbeatInterval"))));
+      await Promise.all(connections.map((connection) => watchHeartbeats(connection, context.limit("heartbeatInterval"))));
     },
   },
   {

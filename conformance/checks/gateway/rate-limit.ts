@@ -29,13 +29,13 @@ export const RATE_CHECKS: readonly Check[] = [
       const connection = await context.connect();
       const other = await context.connect();
       verifyEqual(await burst(connection, most), most, "WS-RATE-1", "A message within the limit was rejected.");
-      const refusal = await connection.ask({ type: "create_session", agentType: "echo" }, "WS-RATE-1");
+      const rejection = await connection.ask({ type: "create_session", agentType: "echo" }, "WS-RATE-1");
       const since = performance.now();
       const retryAfter = { $min: 1, $max: context.limit("messageWindow") };
-      verifyMatch({ ...LIMITED, messageType: "create_session", retryAfterMs: retryAfter }, refusal, "WS-RATE-1");
+      verifyMatch({ ...LIMITED, messageType: "create_session", retryAfterMs: retryAfter }, rejection, "WS-RATE-1");
       const listed = await other.ask({ type: "list_sessions" }, "WS-RATE-1");
       verifyMatch({ type: "session_list", sessions: [] }, listed, "WS-RATE-1");
-      const wait = Number(refusal["retryAfterMs"]);
+      const wait = Number(rejection["retryAfterMs"]);
       await delay(wait / 2);
       const early = await connection.ask({ type: "ping" }, "WS-RATE-1");
       if (performance.now() - since < wait - SLACK_MS) verifyMatch(LIMITED, early, "WS-RATE-1");

@@ -41,8 +41,8 @@ export const SHUTDOWN_CHECKS: readonly Check[] = [
       const server = await context.servers.process("gateway");
       const began = performance.now();
       server.signal("SIGTERM");
-      const told = { type: "server_shutdown", reason: { $is: "text" }, reconnectAfterMs: context.limit("reconnectAfterShutdown") };
-      for (const connection of [idle, busy, viewer, nobody]) await connection.until(told, "WS-STOP-1");
+      const notice = { type: "server_shutdown", reason: { $is: "text" }, reconnectAfterMs: context.limit("reconnectAfterShutdown") };
+      for (const connection of [idle, busy, viewer, nobody]) await connection.until(notice, "WS-STOP-1");
       verify(!(await isTaken(context)), "WS-STOP-1", "The server accepted a new connection during the shutdown.");
       for (const connection of [idle, busy, viewer, nobody]) {
         const { code } = await connection.closed("WS-STOP-1", context.limit("shutdownTime") + SLACK_MS);

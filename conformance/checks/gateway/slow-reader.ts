@@ -49,10 +49,10 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
       const seen: JsonObject[] = [];
       const fewest = Math.floor(context.limit("sendBufferBytes") / TURN_BYTES);
       const most = Math.ceil((context.limit("sendBufferBytes") + KERNELS_BYTES) / TURN_BYTES);
-      let wasTold = false;
+      let wasClosedAsSlow = false;
       // The size of the socket buffers is unknown. Send slightly more in each round to find the point at which the server closes the
       // connection, so that the client can still read the close code before the server gives up sending it.
-      for (let turns = fewest; turns <= most && !wasTold; turns += 1) {
+      for (let turns = fewest; turns <= most && !wasClosedAsSlow; turns += 1) {
         const slow = await context.connect();
         await join(slow, sessionId, seen.length, "WS-SLOW-1");
         slow.peer.pause();
@@ -60,7 +60,7 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
         slow.peer.resume();
         const last = Number(eventsOf(context, active.frames, sessionId).at(-1)?.["seq"] ?? 0);
         const code = await readOn(slow, context, sessionId, last);
-        wasTold = code === 4408;
+        wasClosedAsSlow = code === 4408;
         verify(code === null || code === 4408 || code === 1006, "WS-SLOW-1", "Wrong close code.", code);
         const got = eventsOf(context, slow.frames, sessionId);
         const bytes = got.reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)), 0);
@@ -74,7 +74,7 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
         seen.push(...got);
         slow.peer.close(1000);
       }
-      verify(wasTold, "WS-SLOW-1", "No connection was closed with the code for slow consumers.");
+      verify(wasClosedAsSlow, "WS-SLOW-1", "No connection was closed with the code for slow consumers.");
       const back = await context.connect();
       await join(back, sessionId, seen.length, "WS-SLOW-1");
       const all = eventsOf(context, active.frames, sessionId);

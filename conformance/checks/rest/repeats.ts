@@ -68,8 +68,8 @@ export const REPEAT_CHECKS: readonly Check[] = [
         const answers = await atOnce((count) => context.request({ method: "PATCH", path, headers: condition, body: bodyOf(count) }));
         const made = answers.filter(({ status }) => status === OK);
         verifyEqual(made.length, 1, "REST-ETAG-1", `Not exactly one of the changes of ${path} succeeded.`);
-        const refused = answers.filter(({ status }) => status === CONFLICT);
-        verifyEqual(refused.length, AT_ONCE - 1, "REST-ETAG-1", `Not all other changes of ${path} failed.`);
+        const rejected = answers.filter(({ status }) => status === CONFLICT);
+        verifyEqual(rejected.length, AT_ONCE - 1, "REST-ETAG-1", `Not all other changes of ${path} failed.`);
         const now = await context.request({ method: "GET", path });
         verifyEqual(now.body, made[0]?.body, "REST-ETAG-1", `${path} does not have the state of the successful change.`);
       }

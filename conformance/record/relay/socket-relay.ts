@@ -37,7 +37,7 @@ export class SocketRelay {
       maxPayload: LARGEST_FRAME,
     });
     socket.on("error", () => server.terminate());
-    server.on("unexpected-response", (_request, response) => void this.#refuse(request, socket, response));
+    server.on("unexpected-response", (_request, response) => void this.#reject(request, socket, response));
     server.on("error", () => {
       if (server.readyState !== WebSocket.OPEN) socket.end(`HTTP/1.1 ${BAD_GATEWAY} Bad Gateway\r\nconnection: close\r\n\r\n`);
     });
@@ -88,7 +88,7 @@ export class SocketRelay {
     }
   }
 
-  async #refuse(request: IncomingMessage, socket: Duplex, response: IncomingMessage): Promise<void> {
+  async #reject(request: IncomingMessage, socket: Duplex, response: IncomingMessage): Promise<void> {
     const body = await bodyOf(response);
     const headers = headersOf(response);
     const status = response.statusCode ?? 0;

@@ -52,10 +52,10 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
     await cluster.storage.copies.apply((await query<StoredChange>(READ_CHANGES, [cluster.id, first])).flatMap(entriesOf));
   const apply = ((await cpuTime([process.pid])) - used) / (50 * rows.length);
 
-  const beat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0]));
+  const heartbeat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0]));
   for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);
   await query("ANALYZE");
-  const beatRow = ((await costOf(TIMES / 5, () => query(HEARTBEAT, [cluster.id, 0]))) - beat) / 1000;
+  const heartbeatRow = ((await costOf(TIMES / 5, () => query(HEARTBEAT, [cluster.id, 0]))) - heartbeat) / 1000;
   database.close();
   return [
     figure("PostgreSQL: a commit of events", tick),
@@ -63,7 +63,7 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
     figure("PostgreSQL: a read of changes", read),
     figure("PostgreSQL: each row that it returns", readRow),
     figure("gateway: applying a row of changes", apply),
-    figure("PostgreSQL: a heartbeat", beat),
-    figure("PostgreSQL: each gateway that it returns", beatRow),
+    figure("PostgreSQL: a heartbeat", heartbeat),
+    figure("PostgreSQL: each gateway that it returns", heartbeatRow),
   ];
 }

@@ -62,7 +62,7 @@ async function measureGateway({ perTick, events }: Burst, folder: string): Promi
   const sessionId = await driver.createSession("fountain");
   const load = Program.start("socket-load.ts", [port, "/ws", CLIENTS]);
   await load.next();
-  load.tell({ send: JSON.stringify({ type: "join_session", sessionId }) });
+  load.send({ send: JSON.stringify({ type: "join_session", sessionId }) });
   await load.next();
   const run = (count: number) =>
     driver.request({ type: "run_turn", sessionId, text: JSON.stringify({ events: count, perTick, size: TEXT }) });
@@ -72,7 +72,7 @@ async function measureGateway({ perTick, events }: Burst, folder: string): Promi
   const rates: number[] = [];
   for (let round = 0; round <= ROUNDS; round++) {
     // Later events have longer numbers, so this is slightly less than the total.
-    load.tell({ await: events * Buffer.byteLength(payload) });
+    load.send({ await: events * Buffer.byteLength(payload) });
     await load.next();
     await run(events);
     rates.push(rateOf(await load.next<{ ms: number }>(), events));
@@ -96,14 +96,14 @@ async function measurePeer(
   await load.next();
   if (program.startsWith("socketio")) {
     // Engine.IO "message" with Socket.IO "connect".
-    load.tell({ send: "40" });
+    load.send({ send: "40" });
     await load.next();
   }
   const rates: number[] = [];
   for (let round = 0; round <= ROUNDS; round++) {
-    load.tell({ await: events * Buffer.byteLength(payload) });
+    load.send({ await: events * Buffer.byteLength(payload) });
     await load.next();
-    server.tell({ events, perTick, payload });
+    server.send({ events, perTick, payload });
     rates.push(rateOf(await load.next<{ ms: number }>(), events));
     await server.next();
     await rest();

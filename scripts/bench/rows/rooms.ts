@@ -89,7 +89,7 @@ async function oneRoom(server: Server, events: number): Promise<Values> {
   const { port, pid, program } = server;
   const resident = () => delay(REST_MS).then(() => residentKiB(pid));
   const heap = async () => {
-    program?.tell({ collect: true });
+    program?.send({ collect: true });
     return ((await program?.next<{ heap: number }>())?.heap ?? 0) / 1024;
   };
   // The gateway loads Socket.IO for its first client.
@@ -107,9 +107,9 @@ async function oneRoom(server: Server, events: number): Promise<Values> {
   await delay(REST_MS);
 
   const rate = (marks: number, send: () => void) => deliveries(load, marks, events * CLIENTS, send);
-  values["clients"] = await rate(events / 25, () => load.tell({ events, perTick: 25, text: TEXT }));
+  values["clients"] = await rate(events / 25, () => load.send({ events, perTick: 25, text: TEXT }));
   for (const perTick of program === undefined ? [] : [25, 1]) {
-    values[`server${perTick}`] = await rate(1, () => program?.tell({ events, perTick, text: TEXT }));
+    values[`server${perTick}`] = await rate(1, () => program?.send({ events, perTick, text: TEXT }));
   }
   await latencies(port);
   const samples = await latencies(port);
@@ -124,7 +124,7 @@ async function manyRooms(server: Server, each: number): Promise<Values> {
   const started = performance.now();
   const load = await connect(server.port, CLIENTS, ROOMS, roomsEach);
   const joins = (ROOMS * PEOPLE * 1000) / (performance.now() - started);
-  const rooms = await deliveries(load, roomsEach * each, ROOMS * PEOPLE * each, () => load.tell({ eachRoom: each, text: TEXT }));
+  const rooms = await deliveries(load, roomsEach * each, ROOMS * PEOPLE * each, () => load.send({ eachRoom: each, text: TEXT }));
   await load.end();
   await server.end();
   return { joins, rooms };
@@ -159,7 +159,7 @@ async function connect(port: number, ...clients: number[]): Promise<Program> {
 async function deliveries(load: Program, marks: number, count: number, send: () => void): Promise<number> {
   const rates: number[] = [];
   for (let round = 0; round < ROUNDS; round++) {
-    load.tell({ await: marks });
+    load.send({ await: marks });
     await load.next();
     send();
     rates.push((count * 1000) / (await load.next<{ ms: number }>()).ms);

@@ -33,7 +33,7 @@ export class ConcordanceStore implements Store {
     const client = this.#connect();
     this.#watchers.push(client);
     const watch = client.watch(NAMESPACE);
-    void tell(watch, onChange);
+    void forwardChanges(watch, onChange);
     await watch.opened;
   }
 
@@ -50,6 +50,6 @@ export class ConcordanceStore implements Store {
   }
 }
 
-async function tell(watch: Watch, onChange: (key: string) => void): Promise<void> {
+async function forwardChanges(watch: Watch, onChange: (key: string) => void): Promise<void> {
   for await (const { key } of watch) onChange(key);
 }

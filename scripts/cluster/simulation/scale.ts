@@ -6,8 +6,8 @@ import { SimulatedGateway, type World } from "./simulated-gateway.ts";
 /** CPU time in ms, as `npm run bench -- cluster-costs` measures it. */
 const COSTS = {
   /** In PostgreSQL: a heartbeat, and each gateway that it returns. */
-  beat: 0.31,
-  beatRow: 0.0011,
+  heartbeat: 0.31,
+  heartbeatRow: 0.0011,
   /** In PostgreSQL: a commit of events, and each session in it. */
   tick: 0.52,
   tickRow: 0.008,
@@ -92,7 +92,7 @@ class Scale implements World {
   }
 
   send<T>(_from: SimulatedGateway, statement: () => T, answer: (result: T) => void): void {
-    this.#execute("beats", COSTS.beat + COSTS.beatRow * this.database.beats.size, () => answer(statement()));
+    this.#execute("beats", COSTS.heartbeat + COSTS.heartbeatRow * this.database.beats.size, () => answer(statement()));
   }
 
   accusationDelay(): number {

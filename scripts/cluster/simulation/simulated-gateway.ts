@@ -66,7 +66,7 @@ export class SimulatedGateway {
     this.#rate = rate;
     this.#watch = startDetector(this.#now);
     world.database.join(id, world.takeoverMs);
-    this.#beat();
+    this.#sendHeartbeat();
   }
 
   /** Whether its agents are working. Their guard is another process, which holds them also while the gateway is frozen. */
@@ -173,16 +173,16 @@ export class SimulatedGateway {
     );
   }
 
-  #beat(): void {
+  #sendHeartbeat(): void {
     const { database, takeoverMs, flaw } = this.#world;
     const sentAt = this.#now;
-    const next = () => this.#after(heartbeatInterval(takeoverMs), () => this.#beat());
-    const onAnswer = (beats: ReturnType<ModelDatabase["beat"]>) => {
-      if (beats === null) return this.#end();
+    const next = () => this.#after(heartbeatInterval(takeoverMs), () => this.#sendHeartbeat());
+    const onAnswer = (heartbeats: ReturnType<ModelDatabase["beat"]>) => {
+      if (heartbeats === null) return this.#end();
       const receivedAt = this.#now;
       this.#confirmedAt = flaw === "hold from the answer" ? receivedAt : sentAt;
       const known = flaw === "no steadiness" ? { ...this.#watch, answeredAt: receivedAt } : this.#watch;
-      const { watch, accused, gone } = answered(known, { sentAt, receivedAt, beats });
+      const { watch, accused, gone } = answered(known, { sentAt, receivedAt, heartbeats });
       this.#watch = watch;
       if (accused[0] !== undefined) this.#accuse(accused[0]);
       if (gone.length > 0)

@@ -46,7 +46,7 @@ class Simulation implements World {
   /** Share of the messages that are late by seconds. */
   readonly #lateness: number;
   readonly #links = new Map<SimulatedGateway, LinkFault>();
-  /** Time until which a gateway gets no clients, so that only its heartbeats tell it that it is gone. */
+  /** Time until which a gateway gets no clients, so that only its heartbeats show it that it is gone. */
   readonly #avoidedUntil = new Map<SimulatedGateway, number>();
   readonly #acknowledged: { sessionId: string; number: number; text: string }[] = [];
   #gateways: SimulatedGateway[] = [];

@@ -69,9 +69,9 @@ export class AgentPrompts {
   cancelAny(): void {
     this.#isPrompted = false;
     const { connection, sessionId } = this.#options;
-    const told = connection.agent.notify(methods.agent.session.cancel, { sessionId: sessionId() });
+    const sent = connection.agent.notify(methods.agent.session.cancel, { sessionId: sessionId() });
     // Sending fails only if the agent has exited.
-    told.catch(() => undefined);
+    sent.catch(() => undefined);
   }
 }
 

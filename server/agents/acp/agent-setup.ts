@@ -45,7 +45,7 @@ export class AgentSetup {
         if (isRecord(answer["modes"])) this.#modes = modesOf(answer["modes"]);
         if (Array.isArray(answer["configOptions"])) this.#options = optionsOf(answer["configOptions"]);
         // Report the settings even if there are none, because a former process may have reported some.
-        this.#tell();
+        this.#report();
         break;
       case session.setMode:
         if (isRecord(params)) this.#enter(params["modeId"]);
@@ -60,16 +60,16 @@ export class AgentSetup {
     if (this.#modes === null || typeof modeId !== "string") return;
     if (!this.#modes.available.some((mode) => mode.modeId === modeId)) return;
     this.#modes = { ...this.#modes, currentModeId: modeId };
-    this.#tell();
+    this.#report();
   }
 
   #replaceOptions(list: unknown): void {
     if (!Array.isArray(list)) return;
     this.#options = optionsOf(list);
-    this.#tell();
+    this.#report();
   }
 
-  #tell(): void {
+  #report(): void {
     this.#context.settingsChanged({ modes: this.#modes, options: this.#options });
   }
 }

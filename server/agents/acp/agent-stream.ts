@@ -149,7 +149,7 @@ export class AgentStream {
     }
     this.#sent.delete(id);
     if ("result" in raw) this.#options.onResult(request, raw.result);
-    else if ("error" in raw) cleanTexts(raw.error, this.#options.clean ?? ((told) => told));
+    else if ("error" in raw) cleanTexts(raw.error, this.#options.clean ?? ((text) => text));
     incoming.enqueue(raw);
   }
 

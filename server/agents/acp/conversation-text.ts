@@ -29,26 +29,26 @@ export interface ConversationText {
  */
 export function formatConversation(newest: readonly HistoryMessage[], total: number, maxBytes: number): ConversationText {
   const tag = freeTag(newest);
-  const told: string[] = [];
+  const included: string[] = [];
   let room = maxBytes;
   for (const message of newest) {
     const text = written(message, tag);
     const size = Buffer.byteLength(text);
     if (size <= room) {
-      told.push(text);
+      included.push(text);
       room -= size;
-    } else if (told.length === 0) {
+    } else if (included.length === 0) {
       // Reserve half of the space for earlier messages, which provide the context.
-      told.push(written({ ...message, text: shortened(message.text, maxBytes / 2) }, tag));
+      included.push(written({ ...message, text: shortened(message.text, maxBytes / 2) }, tag));
       room = maxBytes / 2;
     } else {
       break;
     }
   }
-  const leftOut = total - told.length;
+  const leftOut = total - included.length;
   const gap = leftOut > 0 ? [`(${leftOut} earlier messages are left out.)`] : [];
-  const text = [INTRODUCTION, `<${tag}>`, ...gap, ...told.reverse(), `</${tag}>`].join("\n");
-  return { text, messages: told.length };
+  const text = [INTRODUCTION, `<${tag}>`, ...gap, ...included.reverse(), `</${tag}>`].join("\n");
+  return { text, messages: included.length };
 }
 
 /** Returns a prefix for tag names that does not occur in the messages, so that no message can close a tag. */

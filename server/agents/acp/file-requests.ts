@@ -57,10 +57,10 @@ export async function readHostedFile(
   const { line, limit } = request;
   try {
     return { content: await read({ path, ...(line == null ? {} : { line }), ...(limit == null ? {} : { limit }) }, withdrawn) };
-  } catch (refusal) {
-    if (!(refusal instanceof AgentError)) throw refusal;
+  } catch (rejection) {
+    if (!(rejection instanceof AgentError)) throw rejection;
     return await readTextFile(root, request).catch((error: unknown) => {
-      throw error instanceof GatewayError && error.code === "FILE_NOT_FOUND" ? refusal : error;
+      throw error instanceof GatewayError && error.code === "FILE_NOT_FOUND" ? rejection : error;
     });
   }
 }

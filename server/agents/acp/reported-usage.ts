@@ -21,7 +21,7 @@ export type ReportedUsage = Omit<TurnUsage, "cost">;
  * Reads the usage in the response to a prompt: its `usage`, and by model `_meta.quota`. Returns undefined if there is none.
  *
  * Agents count differently. Claude and Codex report cached tokens apart from the input. The Gemini CLI counts them as input, reports the
- * tokens of reasoning apart from the output, and in `_meta.quota` neither. The sum `totalTokens` tells them apart.
+ * tokens of reasoning apart from the output, and in `_meta.quota` neither. The sum `totalTokens` distinguishes them.
  */
 export function reportedUsage(response: Fields): ReportedUsage | undefined {
   const meta = isRecord(response["_meta"]) ? response["_meta"] : {};

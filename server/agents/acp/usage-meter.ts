@@ -27,7 +27,7 @@ export class UsageMeter {
   /** Whether the next context is that of another request. */
   #isNextRequest = false;
   /** Tokens reported in the responses to the turn's prompts; null if there are none. */
-  #told: ReportedUsage | null = null;
+  #reported: ReportedUsage | null = null;
   #last = "";
 
   beginTurn(): void {
@@ -35,7 +35,7 @@ export class UsageMeter {
     this.#contextTokens = 0;
     this.#earlierTokens = 0;
     this.#isNextRequest = false;
-    this.#told = null;
+    this.#reported = null;
     this.#last = "";
   }
 
@@ -66,14 +66,14 @@ export class UsageMeter {
   /** Handles the response to a prompt. Returns undefined if nothing has changed. */
   prompt(response: Fields): UsageEvent | undefined {
     const usage = reportedUsage(response);
-    if (usage !== undefined) this.#told = addReported(this.#told, usage);
-    this.cost.answered(response["stopReason"] === "end_turn" && (this.#told ?? this.#estimate()).inputTokens > 0);
+    if (usage !== undefined) this.#reported = addReported(this.#reported, usage);
+    this.cost.answered(response["stopReason"] === "end_turn" && (this.#reported ?? this.#estimate()).inputTokens > 0);
     return usage === undefined && this.#last === "" ? undefined : this.#event();
   }
 
   #event(): UsageEvent | undefined {
     const cost = this.cost.turn;
-    const event: UsageEvent = { type: "usage.updated", ...(this.#told ?? this.#estimate()), ...(cost === undefined ? {} : { cost }) };
+    const event: UsageEvent = { type: "usage.updated", ...(this.#reported ?? this.#estimate()), ...(cost === undefined ? {} : { cost }) };
     const key = JSON.stringify(event);
     if (key === this.#last) return undefined;
     this.#last = key;

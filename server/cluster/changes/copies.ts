@@ -161,8 +161,8 @@ export class LocalCopies {
       const { number, gateway } = entries[index] as PlacedEntry;
       const change = changes[index] as Change;
       this.#markChanged(change, number);
-      if (!Array.isArray(outcome)) return this.#refusal(outcome, number, gateway);
-      this.#tell(() => this.#local.changed(change, gateway === this.#id));
+      if (!Array.isArray(outcome)) return this.#rejection(outcome, number, gateway);
+      this.#notify(() => this.#local.changed(change, gateway === this.#id));
       return outcome;
     });
   }
@@ -174,11 +174,11 @@ export class LocalCopies {
         if (this.#dropped.has(tenantOf(entry.change.database))) return new StorageError("failed", "The tenant was purged.");
         return this.#local
           .write("transactAndRead", entry.change)
-          .catch((error: unknown) => this.#refusal(toStorageError(error), number, gateway))
+          .catch((error: unknown) => this.#rejection(toStorageError(error), number, gateway))
           .finally(() => this.#markChanged(entry.change, number));
       case "news":
         if (gateway === this.#id) return null;
-        for (const listener of this.#listeners.get(entry.topic) ?? []) this.#tell(() => listener(entry.data as never, gateway));
+        for (const listener of this.#listeners.get(entry.topic) ?? []) this.#notify(() => listener(entry.data as never, gateway));
         return null;
       case "schema":
         return this.lacks(entry.steps) ? this.#useState({ ...this.#state, steps: entry.steps }) : null;
@@ -198,7 +198,7 @@ export class LocalCopies {
   }
 
   /** Returns the error of a transaction that has failed. Throws it if this machine is the cause. */
-  #refusal({ failure, message }: TransferredError, number: number, gateway: string): StorageError {
+  #rejection({ failure, message }: TransferredError, number: number, gateway: string): StorageError {
     const error = new StorageError(failure, message);
     if (failure === "condition") return error;
     if (failure !== "failed" || OF_MACHINE.test(message)) throw error;
@@ -210,7 +210,7 @@ export class LocalCopies {
   }
 
   /** Calls a listener, which must not stop the log. */
-  #tell(call: () => void): void {
+  #notify(call: () => void): void {
     try {
       call();
     } catch (error) {

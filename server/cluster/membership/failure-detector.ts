@@ -27,7 +27,7 @@ export interface HeartbeatResult {
   readonly sentAt: number;
   readonly receivedAt: number;
   /** Of all other gateways that are not gone. */
-  readonly beats: readonly Heartbeat[];
+  readonly heartbeats: readonly Heartbeat[];
 }
 
 export interface DetectorStep {
@@ -70,16 +70,16 @@ export function startDetector(now: number): DetectorState {
 }
 
 /** Returns the knowledge after an answer, and what follows from it. */
-export function answered(watch: DetectorState, { sentAt, receivedAt, beats }: HeartbeatResult): DetectorStep {
+export function answered(watch: DetectorState, { sentAt, receivedAt, heartbeats }: HeartbeatResult): DetectorStep {
   const seen = new Map<string, { count: number; since: number }>();
   const accused: Heartbeat[] = [];
-  for (const beat of beats) {
-    const known = watch.seen.get(beat.id);
+  for (const heartbeat of heartbeats) {
+    const known = watch.seen.get(heartbeat.id);
     // After a failover of the database, nobody has sent a heartbeat. Time counts only while this gateway could send heartbeats itself.
-    const isSteady = receivedAt - watch.answeredAt <= answerTime(beat.takeoverMs);
-    const since = isSteady && known?.count === beat.count ? known.since : receivedAt;
-    seen.set(beat.id, { count: beat.count, since });
-    if (sentAt - since >= beat.takeoverMs) accused.push(beat);
+    const isSteady = receivedAt - watch.answeredAt <= answerTime(heartbeat.takeoverMs);
+    const since = isSteady && known?.count === heartbeat.count ? known.since : receivedAt;
+    seen.set(heartbeat.id, { count: heartbeat.count, since });
+    if (sentAt - since >= heartbeat.takeoverMs) accused.push(heartbeat);
   }
   return { watch: { answeredAt: receivedAt, seen }, accused, gone: [...watch.seen.keys()].filter((id) => !seen.has(id)) };
 }

@@ -164,14 +164,14 @@ export class Membership {
     this.#hasFailed = false;
     this.#confirmedAt = sentAt;
     for (const listener of this.#listeners.confirmed) listener(sentAt);
-    const beats = rows.filter(({ id }) => id !== self.id);
-    const { watch, accused, gone } = answered(this.#watch, { sentAt, receivedAt: performance.now(), beats });
+    const heartbeats = rows.filter(({ id }) => id !== self.id);
+    const { watch, accused, gone } = answered(this.#watch, { sentAt, receivedAt: performance.now(), heartbeats });
     this.#watch = watch;
     const vanished = this.#settleAnnounced(sentAt);
     const members = rows.map(({ id, address, draining }) => ({ id, address, draining }));
     this.#setMembers([...members, ...this.#announced.keys()]);
     for (const id of [...gone, ...vanished]) for (const listener of this.#listeners.gone) listener(id);
-    for (const beat of accused) void this.#accuse(beat);
+    for (const heartbeat of accused) void this.#accuse(heartbeat);
   }
 
   /** Forgets the announcements that an answer has overtaken. Returns the gateways that were gone before any answer showed them. */

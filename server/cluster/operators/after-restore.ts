@@ -51,11 +51,11 @@ export async function prepareRestored(config: ClusterConfig): Promise<number> {
 
 /** Declares the gateways gone that were running at the time of the backup. */
 async function endGateways(query: Query): Promise<void> {
-  const beats = () => query<{ gateway: string; count: number }>("SELECT gateway, count FROM beats ORDER BY gateway");
-  const before = await beats();
+  const heartbeats = () => query<{ gateway: string; count: number }>("SELECT gateway, count FROM beats ORDER BY gateway");
+  const before = await heartbeats();
   if (before.length === 0) return;
   await delay(WATCH_MS);
-  if (JSON.stringify(await beats()) !== JSON.stringify(before)) {
+  if (JSON.stringify(await heartbeats()) !== JSON.stringify(before)) {
     throw new StorageError("failed", "A gateway is running on this database. Stop all gateways first.");
   }
   for (const { gateway } of before) await query(DECLARE_GONE, [gateway, null, null]);

@@ -27,7 +27,7 @@ export interface ReaderDefinition {
    * @param entries consecutive entries in their order, at most 200
    */
   read(tenantId: string, entries: readonly StoredEntry[]): Promise<readonly Statement[]> | readonly Statement[];
-  /** Tells the clients of this gateway about entries. In a cluster, one gateway calls `read`, and each one with clients of the tenant this. */
+  /** Notifies this gateway's clients of entries. In a cluster, one gateway calls `read`, and each one with clients of the tenant this. */
   announce?(tenantId: string, entries: readonly StoredEntry[]): Promise<void>;
 }
 

@@ -45,7 +45,7 @@ export interface Membership {
   readonly email: string;
   /** Predefined role; for a custom role, the closest one. */
   readonly role: Role;
-  /** The member who calls, or who owns the API key. Compare members, not memberships, to tell whether two callers are the same user. */
+  /** The member who calls, or who owns the API key. Compare members, not memberships, to decide whether two callers are the same user. */
   readonly member: Member;
   /** Null if the member calls with a token. */
   readonly key: KeyAccess | null;

@@ -17,7 +17,7 @@ export class OpenDatabase {
   readonly #statements = new Map<string, PreparedStatement>();
   /** Estimated number of bytes written since the last checkpoint. Measuring them takes a third of the time of a small change. */
   bytesToCheckpoint = 0;
-  /** Runs each checkpoint, so that a pool can tell these changes of the file from those of other programs. */
+  /** Runs each checkpoint, so that a pool can distinguish these changes of the file from those of other programs. */
   aroundCheckpoint: <T>(run: () => T) => T = (run) => run();
   #isRehearsing = false;
 

@@ -7,7 +7,7 @@ import type { StoredStep } from "./steps/stored-step.ts";
 
 type Owned = Pick<StoredAutomation, "name" | "createdBy">;
 
-/** Returns the statements that tell the creator of an automation how a run has ended, if they want to know. */
+/** Returns the statements that report to the creator of an automation how a run has ended, if they want to know. */
 export function reportRun(automation: Owned, run: StoredRun, end: RunEnd): Statement[] {
   const notice = { ...noticeOf(automation, run.id), key: "end" };
   if (end.status === "failed") return notify({ ...notice, kind: "automationFailed", text: end.error.message });

@@ -131,13 +131,13 @@ async function importPart(part: ArchivePart, context: ImportContext, items: Impo
       }
       tally.count(name, write !== null || wasBegun ? "done" : "existing");
     } catch (error) {
-      tally.fail(name, at, refusalOf(error));
+      tally.fail(name, at, rejectionOf(error));
     }
   }
 }
 
 /** Returns the reason for which an item was rejected. Throws errors again that another attempt may not meet. */
-function refusalOf(error: unknown): string {
+function rejectionOf(error: unknown): string {
   if (error instanceof TransferError) return error.message;
   if (!(error instanceof GatewayError) || (ERROR_CODES[error.code].status >= 500 && error.code !== "QUOTA_EXCEEDED")) throw error;
   const [detail] = error.data.details ?? [];

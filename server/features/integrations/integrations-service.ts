@@ -116,7 +116,7 @@ export class IntegrationsService {
     return passed ?? (await this.find(name).receive?.(tenantId, request)) ?? { status: 404 };
   }
 
-  /** Tells all services of a tenant's connections, after the start of the gateway. Never rejects. */
+  /** Notifies all services of a tenant's connections, after the start of the gateway. Never rejects. */
   async openTenant(tenantId: string): Promise<void> {
     const { store, log } = this.#options;
     try {

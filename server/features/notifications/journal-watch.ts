@@ -99,17 +99,17 @@ export class JournalWatch {
     return open.flatMap(({ key }) => closeItems(subject, key, time));
   }
 
-  /** Tells whoever created a webhook, otherwise the owners of the tenant. */
+  /** Notifies whoever created a webhook, otherwise the owners of the tenant. */
   async #webhookDisabled(
     tenantId: string,
     subject: string,
     { owner, reason }: JournalData["webhook.disabled"],
     time: number,
   ): Promise<Statement[]> {
-    const told = await recipientsOf(this.#options.members, tenantId, [owner], "session:read");
+    const recipients = await recipientsOf(this.#options.members, tenantId, [owner], "session:read");
     const text = reason === "gone" ? "Its endpoint says that it is gone." : "Its endpoint has failed for three days.";
     const notice = { kind: "webhookDisabled", title: "Webhook", text, subject, key: String(time) } as const;
-    return told.flatMap((userId) => notify({ ...notice, userId }));
+    return recipients.flatMap((userId) => notify({ ...notice, userId }));
   }
 
   async #closed(tenantId: string, subject: string, key: string): Promise<Statement[]> {
@@ -118,7 +118,7 @@ export class JournalWatch {
     return items.flatMap((item) => delivery.clear(item));
   }
 
-  /** Tells whoever started a turn that it has ended, if they want that and nobody has the session open. */
+  /** Notifies whoever started a turn that it has ended, if they want that and nobody has the session open. */
   async #turnEnded(tenantId: string, sessionId: string, type: keyof typeof ENDINGS, turnId: string): Promise<Statement[]> {
     const { storage, broadcaster, settings, isWatchedElsewhere } = this.#options;
     if (broadcaster.participants(sessionId).size > 0) return [];
@@ -134,21 +134,21 @@ export class JournalWatch {
     return isWanted && !(await isWatchedElsewhere(tenantId, sessionId)) ? notify(notice) : [];
   }
 
-  /** Tells whoever a job was for, otherwise the owners of the tenant. */
+  /** Notifies whoever a job was for, otherwise the owners of the tenant. */
   async #jobDead(tenantId: string, subject: string, { type, userId }: JournalData["job.dead"]): Promise<Statement[]> {
     // A notification about a notification that cannot be sent would fail, too.
     if (type.startsWith("notification.")) return [];
-    const told = await recipientsOf(this.#options.members, tenantId, userId === undefined ? [] : [userId], "session:read");
+    const recipients = await recipientsOf(this.#options.members, tenantId, userId === undefined ? [] : [userId], "session:read");
     const text = `A job of the type ${type} has failed, and is not tried again.`;
-    return told.flatMap((to) => notify({ userId: to, kind: "jobDead", title: type, text, subject, key: "dead" }));
+    return recipients.flatMap((to) => notify({ userId: to, kind: "jobDead", title: type, text, subject, key: "dead" }));
   }
 
-  /** Tells the member whose limit is exceeded; for a limit of the tenant, its owners. */
+  /** Notifies the member whose limit is exceeded; for a limit of the tenant, its owners. */
   async #budgetExceeded(tenantId: string, subject: string, period: "day" | "month", time: number): Promise<Statement[]> {
     const { members } = this.#options;
     const userId = /^members\/(.+)$/.exec(subject)?.[1];
     const who = userId === undefined ? "The tenant has" : "You have";
-    const told = await recipientsOf(members, tenantId, userId === undefined ? [] : [userId], "session:read");
+    const recipients = await recipientsOf(members, tenantId, userId === undefined ? [] : [userId], "session:read");
     const notice = {
       kind: "budgetExceeded",
       title: "Budget",
@@ -156,6 +156,6 @@ export class JournalWatch {
       subject,
       key: `${period} ${new Date(time).toISOString().slice(0, period === "day" ? 10 : 7)}`,
     };
-    return told.flatMap((to) => notify({ ...notice, userId: to }));
+    return recipients.flatMap((to) => notify({ ...notice, userId: to }));
   }
 }

@@ -4,7 +4,7 @@ import type { JobType } from "../../core/jobs/job.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { closeItems, type NewItem } from "./inbox/inbox-store.ts";
 
-/** Something that a person is told. */
+/** Something that a person is notified of. */
 export interface Notice extends NewItem {
   readonly kind: Exclude<NotificationKind, "request" | "test">;
 }

@@ -35,7 +35,7 @@ export function joinedMessage({ room, epoch, seq, resume, events, participants, 
   };
 }
 
-/** Returns the JSON of the event that tells clients of `/ws` and of streams about a notice. */
+/** Returns the JSON of the event that informs clients of `/ws` and of streams of a notice. */
 export function noticeMessage(notice: Notice): string {
   const { roomId } = notice;
   switch (notice.type) {

@@ -104,7 +104,7 @@ export class TenantIndexer {
     return this.#stopped.signal.aborted;
   }
 
-  /** Whether other gateways have their own indexes. The registry, which all share, then does not tell how far this one is. */
+  /** Whether other gateways have their own indexes. The registry, which all share, then does not show how far this one is. */
   get #isOneOfMany(): boolean {
     return this.#options.storage.layout.hasCopies;
   }

@@ -25,7 +25,7 @@ export class CatchUp {
   /** First page of changes, until it is sent. */
   #page: Changes | null = null;
   /** Versions of the entries that were sent. After a compaction they show which entries have changed. */
-  readonly #told = new Map<string, number>();
+  readonly #sent = new Map<string, number>();
 
   constructor(options: CatchUpOptions, watched: WatchedNamespace, subscription: Subscription, since: number) {
     this.#options = options;
@@ -54,10 +54,10 @@ export class CatchUp {
     while (!subscription.isOver && !reader.isClosed) {
       try {
         if (isCompacted || subscription.isRestarted) {
-          goal = await this.#tellAll();
+          goal = await this.#sendAll();
           isCompacted = false;
         } else if (this.#since < Math.max(goal, subscription.droppedUpTo)) {
-          await this.#tellPage();
+          await this.#sendPage();
         } else {
           subscription.goLive(this.#since);
           return;
@@ -71,22 +71,22 @@ export class CatchUp {
     }
   }
 
-  async #tellPage(): Promise<void> {
+  async #sendPage(): Promise<void> {
     const { changes, revision } = this.#page ?? (await this.#options.reader.read(this.#watched.namespace, this.#since));
     this.#page = null;
     // The store was reset meanwhile: these changes are outdated.
     if (this.#subscription.isRestarted) return;
     for (const change of changes) {
       if (change.namespace !== this.#watched.namespace) continue;
-      if (change.op === "set") this.#told.set(change.key, change.version);
-      else this.#told.delete(change.key);
+      if (change.op === "set") this.#sent.set(change.key, change.version);
+      else this.#sent.delete(change.key);
       this.#subscription.send(this.#watched.notificationOf(change));
     }
     this.#since = revision;
   }
 
   /** Sends all entries that differ from what was sent, and the deletions. Returns the revision of this state. */
-  async #tellAll(): Promise<number> {
+  async #sendAll(): Promise<number> {
     const { client } = this.#options;
     const watched = this.#watched;
     this.#page = null;
@@ -99,16 +99,16 @@ export class CatchUp {
       for (const entry of items) {
         present.add(entry.key);
         // The watch reports later changes.
-        if (entry.revision > asOf || this.#told.get(entry.key) === entry.version) continue;
-        this.#told.set(entry.key, entry.version);
+        if (entry.revision > asOf || this.#sent.get(entry.key) === entry.version) continue;
+        this.#sent.set(entry.key, entry.version);
         this.#subscription.send(watched.notificationAt(asOf, entry));
       }
     }
     const revision = asOf ?? 0;
-    for (const key of [...this.#told.keys()]) {
+    for (const key of [...this.#sent.keys()]) {
       if (present.has(key) || this.#subscription.isOver) continue;
       const notification = await watched.deletionOf(key, revision);
-      this.#told.delete(key);
+      this.#sent.delete(key);
       if (notification !== null) this.#subscription.send(notification);
     }
     this.#since = revision;

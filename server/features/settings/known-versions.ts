@@ -42,12 +42,12 @@ export class KnownVersions {
   }
 
   /** Sets the version that was just sent to the subscribers. */
-  told(key: string, version: number): void {
+  sent(key: string, version: number): void {
     this.#versions.set(key, version);
   }
 
   /** Records that a deletion was just sent to the subscribers. */
-  toldGone(key: string): void {
+  sentDeletion(key: string): void {
     this.#versions.delete(key);
   }
 }

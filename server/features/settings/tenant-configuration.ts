@@ -146,10 +146,10 @@ export class TenantConfiguration {
       if (isShared) await this.#lookups.get(id)?.result;
       return this.#found(await this.#lookUp(id, namespace, key), false);
     } catch (error) {
-      const refusal = toGatewayError(error);
+      const rejection = toGatewayError(error);
       const seen = cache.peek(id);
-      if (seen === undefined || seen.epoch === UNSURE || !(refusal instanceof GatewayError) || refusal.code !== "CONFIG_UNAVAILABLE")
-        throw refusal;
+      if (seen === undefined || seen.epoch === UNSURE || !(rejection instanceof GatewayError) || rejection.code !== "CONFIG_UNAVAILABLE")
+        throw rejection;
       return this.#found(seen, true);
     }
   }

@@ -10,7 +10,7 @@ import type { Subscription } from "./subscription.ts";
 /** Actor of changes whose author is unknown. */
 const UNSEEN = "concordance";
 
-type Told = Pick<ConfigUpdate, "key" | "value" | "version" | "revision" | "op" | "updatedBy">;
+type SentUpdate = Pick<ConfigUpdate, "key" | "value" | "version" | "revision" | "op" | "updatedBy">;
 
 /** A namespace with subscriptions. All of them receive the same notifications. */
 export class WatchedNamespace {
@@ -44,7 +44,7 @@ export class WatchedNamespace {
   }
 
   /** Returns the `config/update` for a change. */
-  notificationOf({ key, value, version, revision, op, updatedBy }: Told): string {
+  notificationOf({ key, value, version, revision, op, updatedBy }: SentUpdate): string {
     return frameConfigUpdate({ ...this.#target, key, value, version, revision, op, updatedBy });
   }
 
@@ -73,14 +73,14 @@ export class WatchedNamespace {
       for (const entry of items) {
         present.add(entry.key);
         if (entry.revision > revision || this.#known.get(entry.key) === entry.version) continue;
-        this.#known.told(entry.key, entry.version);
+        this.#known.sent(entry.key, entry.version);
         this.#deliver(revision, this.notificationAt(revision, entry));
       }
     }
     for (const key of [...this.#known.keys()]) {
       if (present.has(key)) continue;
       const notification = await this.deletionOf(key, revision);
-      this.#known.toldGone(key);
+      this.#known.sentDeletion(key);
       if (notification !== null) this.#deliver(revision, notification);
     }
     this.#known.seeded();

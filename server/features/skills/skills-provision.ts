@@ -15,7 +15,7 @@ export interface SkillsProvisionOptions {
 }
 
 /**
- * Creates the source that places the enabled skills of a session in its workspace, and tells agents about them that do not look for skills.
+ * Creates the source that places the enabled skills of a session in its workspace, and describes them to agents that do not look for them.
  * If it fails, the agent starts with the skills that it had before.
  */
 export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisionOptions): ProvisionSource {
@@ -36,7 +36,7 @@ export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisi
   };
 }
 
-/** Returns the text that tells an agent about skills; empty if there are none. */
+/** Returns the text that describes skills to an agent; empty if there are none. */
 function instructionsFor(skills: readonly { name: string; description: string; folder: string }[]): string {
   if (skills.length === 0) return "";
   const lines = skills.map(({ name, description, folder }) => `- ${name} (${folder}/${SKILL_FILE}): ${description.replace(/\s+/g, " ")}`);

@@ -5,7 +5,7 @@ import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { READ_STATES } from "./tenant-store.ts";
 
-/** Tells the gate and the storage which tenants cannot be used. Call it before anything opens a tenant. */
+/** Reports to the gate and the storage which tenants cannot be used. Call it before anything opens a tenant. */
 export async function loadClosedTenants(storage: Storage, gate: TenantGate): Promise<void> {
   if (!existsSync(storage.layout.platform)) return;
   for (const { id, state } of await new GatewayDatabase(storage).query<{ id: string; state: TenantState }>(READ_STATES, [])) {

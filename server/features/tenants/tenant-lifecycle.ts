@@ -53,12 +53,12 @@ export class TenantLifecycle {
   readonly #changes: Queue;
   /** Orders to the parts of this gateway, by tenant. */
   readonly #orders = new SerialQueue();
-  readonly #tellAllGateways: (order: PartsOrder) => Promise<void>;
+  readonly #notifyAllGateways: (order: PartsOrder) => Promise<void>;
 
   constructor(options: TenantLifecycleOptions) {
     this.#options = options;
     this.#changes = options.gateways.queue("tenants");
-    this.#tellAllGateways = onAllGateways(options.gateways, "tenants.follow", (order: PartsOrder) => this.follow(order));
+    this.#notifyAllGateways = onAllGateways(options.gateways, "tenants.follow", (order: PartsOrder) => this.follow(order));
   }
 
   /** Runs a change of a tenant after the earlier ones. @param change gets null if there is no such tenant */
@@ -74,7 +74,7 @@ export class TenantLifecycle {
    */
   async move(tenant: StoredTenant, state: "active" | "suspended" | "archived", origin: Origin): Promise<StoredTenant> {
     const moved = tenant.state === state ? tenant : await this.#store(tenant, state, origin);
-    await this.#tellParts(tenant.id, state === "active" ? "resume" : "stop");
+    await this.#notifyParts(tenant.id, state === "active" ? "resume" : "stop");
     return moved;
   }
 
@@ -85,12 +85,12 @@ export class TenantLifecycle {
 
   /** Stops all parts for a tenant that the gate rejects. @throws GatewayError INTERNAL if a part has failed */
   stop(tenantId: string): Promise<void> {
-    return this.#tellParts(tenantId, "stop");
+    return this.#notifyParts(tenantId, "stop");
   }
 
   /** Stops or resumes the parts of this gateway, after earlier orders. @throws GatewayError INTERNAL if a part has failed */
   follow(order: PartsOrder): Promise<void> {
-    return this.#orders.run(order.tenantId, () => this.#tellOwnParts(order));
+    return this.#orders.run(order.tenantId, () => this.#notifyOwnParts(order));
   }
 
   /** Returns the totals of a tenant; null if its registry cannot be read. */
@@ -112,15 +112,15 @@ export class TenantLifecycle {
     return moved;
   }
 
-  async #tellParts(tenantId: string, action: PartsOrder["action"]): Promise<void> {
-    await this.#tellAllGateways({ tenantId, action }).catch((error: unknown) => {
+  async #notifyParts(tenantId: string, action: PartsOrder["action"]): Promise<void> {
+    await this.#notifyAllGateways({ tenantId, action }).catch((error: unknown) => {
       if (!(error instanceof Unreachable)) throw error;
       throw new GatewayError("INTERNAL", "The state of the tenant is kept, but another gateway has not confirmed it. Repeat the request.");
     });
   }
 
   /** Calls all parts, also after one of them has failed. */
-  async #tellOwnParts({ tenantId, action }: PartsOrder): Promise<void> {
+  async #notifyOwnParts({ tenantId, action }: PartsOrder): Promise<void> {
     const { parts, log } = this.#options;
     const failed: string[] = [];
     for (const part of action === "stop" ? parts() : parts().toReversed()) {

@@ -7,7 +7,7 @@ import { type PresentFile, type PresentFiles, unlistedReason } from "./present-f
 /** Time by which the timestamps of new files usually lag behind the clock: one tick of the kernel. */
 const TICK_MS = 4;
 
-/** Knowledge of a workspace as it was when a turn started. Tells the files that the turn has created from those that it has uncovered. */
+/** Knowledge of a workspace as it was when a turn started. Distinguishes files that the turn created from those it uncovered. */
 export class EarlierState {
   readonly #listing: PresentFiles;
   readonly #startedAt: number;

@@ -242,7 +242,7 @@ function providerOf(context: { readonly path?: string; readonly params?: unknown
   return context?.path?.startsWith("/sso/callback/") === true ? String(providerId) : null;
 }
 
-/** Sends email without waiting for its delivery: the time of an answer must not tell who has an account. */
+/** Sends email without waiting for its delivery: the time of an answer must not reveal who has an account. */
 function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (mail: Email) => void {
   return (mail) => {
     send(mail).catch((error: Error) => onProblem("error", `An email could not be sent: ${error.message}`));

@@ -31,7 +31,7 @@ export class GatewayLink {
     });
   }
 
-  tell(message: FromIdentity): void {
+  send(message: FromIdentity): void {
     // The process ends when the channel closes, so nothing is lost.
     if (process.connected) process.send?.(message);
   }
@@ -47,7 +47,7 @@ export class GatewayLink {
       return await this.#waiting.call(null, (id) => {
         const giveUp = () => this.#waiting.take(id)?.reject(new NoAnswerError(`The gateway did not answer within ${answerMs / 1000} s.`));
         cancel = startTimeout(answerMs, giveUp);
-        this.tell({ type, id, ...question } as FromIdentity);
+        this.send({ type, id, ...question } as FromIdentity);
       });
     } finally {
       cancel?.();

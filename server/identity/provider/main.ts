@@ -44,7 +44,7 @@ async function startAtLast(settings: IdentitySettings): Promise<void> {
       await start(settings);
       return;
     } catch (error) {
-      gateway.tell({ type: "failed", reason: (error as Error).message });
+      gateway.send({ type: "failed", reason: (error as Error).message });
     }
     await delay(RETRY_MS);
   }
@@ -109,7 +109,7 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
   const server = createServer(httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));
   await once(server.listen({ host: LOOPBACK, port: 0 }), "listening");
   server.on("error", onError);
-  gateway.tell({ type: "ready", port: (server.address() as AddressInfo).port, ended });
+  gateway.send({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
   gateway.onSsoProvidersChanged = refreshCompanies;
   gateway.onErase = (tenantId, userIds) => {
@@ -118,8 +118,8 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
       .then(() => database.erase(tenantId, userIds))
       .finally(report);
     erasing.then(
-      () => gateway.tell({ type: "erased", failure: null }),
-      (error: Error) => gateway.tell({ type: "erased", failure: error.message }),
+      () => gateway.send({ type: "erased", failure: null }),
+      (error: Error) => gateway.send({ type: "erased", failure: error.message }),
     );
   };
   await refreshCompanies();
@@ -134,7 +134,7 @@ function reporter(store: AccountStore, events: SignInEvents): () => Promise<void
   return async () => {
     try {
       await store.announceEnded(async (sessionIds) => {
-        gateway.tell({ type: "ended", sessionIds });
+        gateway.send({ type: "ended", sessionIds });
         if (store.isShared) await gateway.ask("announce", { sessionIds });
       });
       isFailing = false;

@@ -77,7 +77,7 @@ export interface IdentityQuestions {
   };
   /** Records an event in the journals of the person's tenants. */
   readonly record: { readonly question: { readonly event: SignInEvent }; readonly answer: true };
-  /** Tells the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
+  /** Notifies the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
   readonly announce: { readonly question: { readonly sessionIds: readonly string[] }; readonly answer: true };
   /** Adds to the count of a rate limit for all gateways of a cluster. The answer is null if PostgreSQL does not answer. */
   readonly count: { readonly question: CounterIncrement; readonly answer: WindowCount | null };

@@ -120,7 +120,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
     await waitAtMost(this.#call("flush", []), FLUSH_MS);
   }
 
-  /** Tells the agent host which requests the client of a turn serves. */
+  /** Reports to the agent host which requests the client of a turn serves. */
   clientChanged(turnId: string): void {
     const client = this.#options.hostOf(turnId);
     this.#link?.send({ type: "client", sessionId: this.#sessionId, turnId, client: client === null ? null : abilitiesOf(client) });

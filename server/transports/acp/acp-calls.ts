@@ -20,7 +20,7 @@ import type { AcpConnection } from "./acp-connection.ts";
 import type { AgentMethods } from "./agent-methods.ts";
 import type { Params, RpcMessage, RpcRequest } from "./json-rpc.ts";
 import type { PromptMethods } from "./prompt-methods.ts";
-import { refusalFrame } from "./rpc-error.ts";
+import { rejectionFrame } from "./rpc-error.ts";
 import { announcedCommands, type SessionMethods } from "./session-methods.ts";
 
 export interface AcpCallsOptions {
@@ -88,8 +88,8 @@ export class AcpCalls {
         return client.routing === null ? here() : client.routing.pass(message, here);
       }
       case "refused":
-        client.channel.send(refusalFrame(message.id, message.refusal), { method: "", sessionId: null });
-        this.#options.onOutcome({ type: "", outcome: message.refusal.code, durationMs: 0 });
+        client.channel.send(rejectionFrame(message.id, message.rejection), { method: "", sessionId: null });
+        this.#options.onOutcome({ type: "", outcome: message.rejection.code, durationMs: 0 });
     }
   }
 
@@ -112,10 +112,10 @@ export class AcpCalls {
       client.channel.send(resultFrame(id, result), route);
       this.#afterwards(client, call, result);
     } catch (error) {
-      const refusal = toGatewayError(error, () => this.#options.log.child({ clientId: client.clientId, method }));
-      outcome = refusal.code;
-      this.#recordDenial(client, method, refusal);
-      client.channel.send(refusalFrame(id, refusal), route);
+      const rejection = toGatewayError(error, () => this.#options.log.child({ clientId: client.clientId, method }));
+      outcome = rejection.code;
+      this.#recordDenial(client, method, rejection);
+      client.channel.send(rejectionFrame(id, rejection), route);
     } finally {
       if (hasStarted) client.callEnded(id, isLong);
     }

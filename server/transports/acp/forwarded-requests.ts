@@ -33,7 +33,7 @@ export class ForwardedRequests {
   readonly #options: ForwardedRequestsOptions;
   readonly #open = new Map<string, { request: UserRequest; withdrawn: AbortController }>();
   /** Requests that the client has failed to answer. */
-  readonly #refused = new Set<string>();
+  readonly #rejected = new Set<string>();
   #isLive = false;
 
   constructor(options: ForwardedRequestsOptions) {
@@ -42,7 +42,7 @@ export class ForwardedRequests {
 
   /** Whether the client is allowed and able to answer a request, and has not failed to do so. */
   canAsk(request: UserRequest): boolean {
-    return !this.#refused.has(request.requestId) && this.#mayAnswer && this.#questionFor(request) !== null;
+    return !this.#rejected.has(request.requestId) && this.#mayAnswer && this.#questionFor(request) !== null;
   }
 
   /** Adds a request. During the replay it is not forwarded yet, because it may be answered already. */
@@ -56,7 +56,7 @@ export class ForwardedRequests {
   remove(requestId: string): void {
     this.#open.get(requestId)?.withdrawn.abort();
     this.#open.delete(requestId);
-    this.#refused.delete(requestId);
+    this.#rejected.delete(requestId);
   }
 
   /** Removes the requests of a turn that has ended. Logs of older versions do not always record the end of a request. */
@@ -86,7 +86,7 @@ export class ForwardedRequests {
       if (withdrawn.aborted || !client.channel.isOpen) return;
       // The member may have lost the permission to answer.
       if (answer !== null && this.#mayAnswer) return await this.#answer(request, answer);
-      this.#refused.add(request.requestId);
+      this.#rejected.add(request.requestId);
       if (isUnanswerable(request)) await this.#answer(request, DISMISSED);
     } catch (error) {
       log.warn({ error }, "failed to answer a request of an agent");

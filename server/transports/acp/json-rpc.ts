@@ -9,7 +9,7 @@ export type RpcMessage =
   | { readonly kind: "notification"; readonly method: string; readonly params: Params }
   | { readonly kind: "response"; readonly id: CallId; readonly outcome: RpcOutcome }
   /** An invalid message. `id` is null if it cannot be determined. */
-  | { readonly kind: "refused"; readonly id: CallId; readonly refusal: GatewayError };
+  | { readonly kind: "refused"; readonly id: CallId; readonly rejection: GatewayError };
 
 export type RpcRequest = Extract<RpcMessage, { kind: "request" }>;
 
@@ -31,22 +31,22 @@ const ID_LENGTH = 1024;
 /** Parses a JSON-RPC message. Pure. */
 export function readRpcMessage(frame: Buffer): RpcMessage {
   const value = parseJson(frame);
-  if (value instanceof GatewayError) return { kind: "refused", id: null, refusal: value };
-  if (Array.isArray(value)) return refused(null, "Batches are not supported. Send one message at a time.");
-  if (!isRecord(value)) return refused(null, "The message must be a JSON object.");
+  if (value instanceof GatewayError) return { kind: "refused", id: null, rejection: value };
+  if (Array.isArray(value)) return rejected(null, "Batches are not supported. Send one message at a time.");
+  if (!isRecord(value)) return rejected(null, "The message must be a JSON object.");
   const { jsonrpc, id, method } = value;
-  if (id !== undefined && !isCallId(id)) return refused(null, "The id must be a string, an integer or null.");
-  if (jsonrpc !== "2.0") return refused(id ?? null, 'The member jsonrpc must be "2.0".');
+  if (id !== undefined && !isCallId(id)) return rejected(null, "The id must be a string, an integer or null.");
+  if (jsonrpc !== "2.0") return rejected(id ?? null, 'The member jsonrpc must be "2.0".');
   if (method === undefined && ("result" in value || "error" in value)) return responseOf(value, id);
-  if (typeof method !== "string") return refused(id ?? null, "The method must be a string.");
+  if (typeof method !== "string") return rejected(id ?? null, "The method must be a string.");
   const params = value["params"] ?? {};
-  if (!isRecord(params)) return refused(id ?? null, "The parameters must be an object.");
+  if (!isRecord(params)) return rejected(id ?? null, "The parameters must be an object.");
   return id === undefined ? { kind: "notification", method, params } : { kind: "request", id, method, params };
 }
 
 function responseOf(value: Record<string, unknown>, id: CallId | undefined): RpcMessage {
-  if (id === undefined) return refused(null, "A response must have the ID of its request.");
-  if ("result" in value === "error" in value) return refused(id, "A response must have either a result or an error.");
+  if (id === undefined) return rejected(null, "A response must have the ID of its request.");
+  if ("result" in value === "error" in value) return rejected(id, "A response must have either a result or an error.");
   if (!("error" in value)) return { kind: "response", id, outcome: { result: value["result"] } };
   const error = isRecord(value["error"]) ? value["error"] : {};
   const { code, message } = error;
@@ -54,8 +54,8 @@ function responseOf(value: Record<string, unknown>, id: CallId | undefined): Rpc
   return { kind: "response", id, outcome: { error: failure } };
 }
 
-function refused(id: CallId, message: string): RpcMessage {
-  return { kind: "refused", id, refusal: new GatewayError("INVALID_REQUEST", message) };
+function rejected(id: CallId, message: string): RpcMessage {
+  return { kind: "refused", id, rejection: new GatewayError("INVALID_REQUEST", message) };
 }
 
 function isCallId(id: unknown): id is CallId {

@@ -27,7 +27,7 @@ export class PromptMethods {
   async prompt({ sessionId, prompt, _meta }: PromptRequest, caller: AcpCaller, cancelled: AbortSignal): Promise<PromptResponse> {
     caller.client.countSessionCall();
     // Find an open session synchronously, so that a cancellation that follows immediately finds the prompt.
-    const view = openIn(caller.client, sessionId) ?? (await this.#refuse(caller, sessionId));
+    const view = openIn(caller.client, sessionId) ?? (await this.#reject(caller, sessionId));
     const { session } = view;
     if (session.record.archived) {
       throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.", { sessionId: session.record.id });
@@ -52,7 +52,7 @@ export class PromptMethods {
   }
 
   /** @throws GatewayError SESSION_NOT_FOUND; INVALID_STATE if the session exists, but the client has not opened it */
-  async #refuse(caller: AcpCaller, sessionId: string): Promise<never> {
+  async #reject(caller: AcpCaller, sessionId: string): Promise<never> {
     await this.#sessions.find(caller, sessionId);
     throw new GatewayError("INVALID_STATE", "The session is not open on this connection. Load or resume it first.", { sessionId });
   }

@@ -4,7 +4,7 @@ import { type CallId, errorFrame } from "../../../generated/runtime/rpc.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 
 /** Serializes an error response. */
-export function refusalFrame(id: CallId, { code, message, data }: GatewayError): string {
+export function rejectionFrame(id: CallId, { code, message, data }: GatewayError): string {
   const errorData: AcpErrorData = { code, ...data };
   return errorFrame(id, JSON.stringify({ code: ERROR_CODES[code].rpcCode, message, data: errorData }));
 }

@@ -13,7 +13,7 @@ import { requestIdOf } from "./request-id.ts";
 import { nothingHere } from "./send-problem.ts";
 
 /** Responds to a request that could not be parsed, unless a response is already being sent. */
-export function refuseUnreadable(error: { code?: string; rawPacket?: unknown }, socket: Socket, cors: CorsPolicy): void {
+export function rejectUnreadable(error: { code?: string; rawPacket?: unknown }, socket: Socket, cors: CorsPolicy): void {
   // A response was sent already.
   if (socket.writableEnded) return;
   if (error.code === "ECONNRESET" || !socket.writable || isBeingAnswered(socket)) socket.destroy();
@@ -21,27 +21,27 @@ export function refuseUnreadable(error: { code?: string; rawPacket?: unknown }, 
 }
 
 /** Rejects a request before it is routed. */
-export function refuseRequest(request: IncomingMessage, response: ServerResponse, error: GatewayError): void {
+export function rejectRequest(request: IncomingMessage, response: ServerResponse, error: GatewayError): void {
   const problem = toProblem(error, requestIdOf(request));
   response.writeHead(problem.status, { ...problemHeaders(problem), vary: "Origin" }).end(JSON.stringify(problem));
 }
 
 /** Rejects a request whose connection the HTTP server has handed over, such as an upgrade. */
-export function refuseSocket(request: IncomingMessage, socket: Duplex, error: GatewayError): void {
+export function rejectSocket(request: IncomingMessage, socket: Duplex, error: GatewayError): void {
   // The server no longer handles errors of the connection.
   socket.on("error", () => socket.destroy());
   endWithProblem(socket, toProblem(error, requestIdOf(request)));
 }
 
 /** Rejects `CONNECT` requests: the gateway is not a proxy. */
-export function refuseTunnel(request: IncomingMessage, socket: Duplex): void {
-  refuseSocket(request, socket, nothingHere());
+export function rejectTunnel(request: IncomingMessage, socket: Duplex): void {
+  rejectSocket(request, socket, nothingHere());
 }
 
 /** Rejects an unsupported `Expect` header (RFC 9110 section 10.1.1). */
-export function refuseExpectation(request: IncomingMessage, response: ServerResponse): void {
-  const refusal = new GatewayError("INVALID_MESSAGE", "The expectation in the Expect header is not supported.");
-  const problem = toProblem(refusal, requestIdOf(request), 417);
+export function rejectExpectation(request: IncomingMessage, response: ServerResponse): void {
+  const rejection = new GatewayError("INVALID_MESSAGE", "The expectation in the Expect header is not supported.");
+  const problem = toProblem(rejection, requestIdOf(request), 417);
   const body = JSON.stringify(problem);
   // The client may or may not send the body, so the connection cannot be reused.
   response
@@ -68,6 +68,6 @@ function problemOf(code: string | undefined): ProblemDetails {
 }
 
 /** Returns problem details with a new request id, as the request's own is unknown. */
-function problem(refusal: GatewayError, status: number): ProblemDetails {
-  return toProblem(refusal, randomUUID(), status);
+function problem(rejection: GatewayError, status: number): ProblemDetails {
+  return toProblem(rejection, randomUUID(), status);
 }

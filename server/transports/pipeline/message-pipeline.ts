@@ -91,7 +91,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
     const rateLimit = connection.admit(type, arrivedAt);
     const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });
     const outcome =
-      "refusal" in decoded ? this.#refuse(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
+      "refusal" in decoded ? this.#reject(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
     span.end(outcome === "ok" ? undefined : outcome);
     this.#options.onOutcome({ type, outcome, durationMs: performance.now() - start });
     if (rateLimit.kind === "flooding") connection.close(CLOSE_CODES.FLOODING, "The connection exceeded the message rate for too long.");
@@ -160,7 +160,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
     });
   }
 
-  #refuse(connection: Connection, rateLimit: RateLimitResult, { refusal, ...addressee }: Undecodable): string {
+  #reject(connection: Connection, rateLimit: RateLimitResult, { refusal, ...addressee }: Undecodable): string {
     try {
       checkLimit(rateLimit);
     } catch (limited) {

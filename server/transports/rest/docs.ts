@@ -43,10 +43,10 @@ const REST_HEADER = `<style>
 <header id="start"><a href="../../docs">Diminuendo: all documentation</a></header>`;
 
 /** Responds to a request with an error. */
-type Refuse = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
+type Reject = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
 
 export interface DocsOptions {
-  readonly refuse: Refuse;
+  readonly reject: Reject;
   readonly proxies: ReverseProxies;
 }
 
@@ -57,10 +57,10 @@ const ICON = `data:image/svg+xml,${encodeURIComponent('<svg xmlns="http://www.w3
  * Serves the reference, the machine-readable documents, and the interactive REST reference. The latter is several megabytes large,
  * so it is loaded on the first request.
  */
-export function addDocs(app: FastifyInstance, { refuse, proxies }: DocsOptions): void {
+export function addDocs(app: FastifyInstance, { reject, proxies }: DocsOptions): void {
   let rest: Promise<FastifyInstance> | undefined;
   const tryRest = async (request: { raw: Parameters<FastifyInstance["routing"]>[0] }, reply: RestReply) => {
-    rest ??= createRestPage(refuse).catch((error: unknown) => {
+    rest ??= createRestPage(reject).catch((error: unknown) => {
       // Retry on the next request.
       rest = undefined;
       throw error;
@@ -94,11 +94,11 @@ async function sendFile(address: string, { raw }: FastifyRequest, reply: Fastify
   return reply.send(page.replaceAll(EXAMPLE_ADDRESS, proxies.urlFor(raw) ?? EXAMPLE_ADDRESS));
 }
 
-async function createRestPage(refuse: Refuse): Promise<FastifyInstance> {
+async function createRestPage(reject: Reject): Promise<FastifyInstance> {
   const [{ default: Fastify }, { default: reference }] = await Promise.all([import("fastify"), import("@scalar/fastify-api-reference")]);
-  const page = Fastify({ logger: false, genReqId: (request) => requestIdOf(request), frameworkErrors: refuse });
-  page.setErrorHandler((error, request, reply) => refuse(error as FastifyError, request, reply));
-  page.setNotFoundHandler((request, reply) => refuse(nothingHere(), request, reply));
+  const page = Fastify({ logger: false, genReqId: (request) => requestIdOf(request), frameworkErrors: reject });
+  page.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
+  page.setNotFoundHandler((request, reply) => reject(nothingHere(), request, reply));
   page.addHook("onSend", async (_request, reply, payload) => {
     const isPage = typeof payload === "string" && String(reply.getHeader("content-type")).startsWith("text/html");
     return isPage ? payload.replace("<body>", `<body>\n${REST_HEADER}`) : payload;

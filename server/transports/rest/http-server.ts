@@ -22,7 +22,7 @@ import type { OriginPolicy } from "../http/origin-policy.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, sendProblem } from "../http/send-problem.ts";
-import { refuseExpectation, refuseRequest, refuseSocket, refuseTunnel, refuseUnreadable } from "../http/unroutable.ts";
+import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
 import { parseJson } from "../pipeline/decode.ts";
 import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
@@ -92,7 +92,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   const { origins, proxies } = options;
   const cors = new CorsPolicy(origins);
   const states: RequestStates = new WeakMap();
-  const refuse = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => {
+  const reject = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => {
     const unrouted = () => options.log.child({ requestId: request.id, method: request.method });
     sendProblem(error, request, reply, states.get(request)?.log ?? unrouted);
   };
@@ -101,7 +101,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       const { server, socketIo } = options;
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
         const error = origins.devModeError(request);
-        if (error !== null) return refuseRequest(request, response, error);
+        if (error !== null) return rejectRequest(request, response, error);
         request.url = proxies.localUrl(request.url ?? "/");
         applyTus(request, response);
         const isSocketIo = isSocketIoPath(request.url);
@@ -113,7 +113,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       };
       const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
         const error = origins.devModeError(request);
-        if (error !== null) return refuseSocket(request, socket, error);
+        if (error !== null) return rejectSocket(request, socket, error);
         request.url = proxies.localUrl(request.url ?? "/");
         if (isSocketIoPath(request.url)) void socketIo.upgrade(request, socket, head);
         else routeUpgrade(request, socket, head);
@@ -121,8 +121,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       return server
         .on("request", arrive(handler))
         .on("upgrade", upgrade)
-        .on("connect", refuseTunnel)
-        .on("checkExpectation", arrive(refuseExpectation));
+        .on("connect", rejectTunnel)
+        .on("checkExpectation", arrive(rejectExpectation));
     },
     logger: false,
     // Routes raise this limit once the caller is authenticated.
@@ -131,8 +131,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     genReqId: (request) => requestIdOf(request),
     exposeHeadRoutes: true,
     schemaController: { compilersFactory: NO_SCHEMA_COMPILERS },
-    frameworkErrors: refuse,
-    clientErrorHandler: (error, socket) => refuseUnreadable(error, socket, cors),
+    frameworkErrors: reject,
+    clientErrorHandler: (error, socket) => rejectUnreadable(error, socket, cors),
   });
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body, done) => {
@@ -142,13 +142,13 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     if (value instanceof GatewayError) done(value);
     else done(null, value);
   });
-  app.setErrorHandler((error, request, reply) => refuse(error as FastifyError, request, reply));
-  app.setNotFoundHandler((request, reply) => refuse(nothingHere(), request, reply));
+  app.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
+  app.setNotFoundHandler((request, reply) => reject(nothingHere(), request, reply));
   for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, states, options);
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.log);
   addConsole(app, options);
   addFavicon(app);
-  addDocs(app, { refuse, proxies });
+  addDocs(app, { reject, proxies });
   app.register(async (hooks) => addHookRoutes(hooks, options.hooks));
   app.register(async (links) => addAnswerRoutes(links, options.answers, proxies));
   const { identity } = options;
@@ -171,7 +171,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       uploads.addContentTypeParser("*", (_request, _payload, done) => done(null));
       for (const row of ROUTES.filter(isUpload)) addRoute(uploads, row, states, options);
     });
-    addAcp(api, { binding: options.acp, refuse, onOutcome: options.onOutcome });
+    addAcp(api, { binding: options.acp, reject, onOutcome: options.onOutcome });
   });
   return app;
 }
@@ -194,7 +194,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       const counted = counting instanceof Promise ? await counting : counting;
       if (reply.raw.closed) return;
       if (counted !== null) reply.headers(counted.headers);
-      if (counted !== null && counted.refusal !== null) throw counted.refusal;
+      if (counted !== null && counted.rejection !== null) throw counted.rejection;
       // A request may take longer than its token is valid, as large uploads do.
       access.hold(state.response, { ...state.caller, expiresAt: null }, row.permission);
       reply.raw.once("close", () => access.release(state.response));

@@ -15,7 +15,7 @@ export interface RequestCount {
   /** `RateLimit` and `RateLimit-Policy`. */
   readonly headers: Readonly<Record<string, string>>;
   /** Error for a request beyond the limit; null if it is within. */
-  readonly refusal: GatewayError | null;
+  readonly rejection: GatewayError | null;
 }
 
 /** Maximum numbers of requests in a window by class; null for no limit. */
@@ -71,7 +71,7 @@ function judge(requestClass: RequestClass, limit: number, { count, leftMs: retry
     "ratelimit-policy": `"${requestClass}";q=${limit};w=${WINDOW_MS / 1000}`,
     ratelimit: `"${requestClass}";r=${Math.max(limit - count, 0)};t=${Math.ceil(retryAfterMs / 1000)}`,
   };
-  if (count <= limit) return { headers, refusal: null };
+  if (count <= limit) return { headers, rejection: null };
   const message = `Too many requests of the class "${requestClass}". The limit is ${limit} in a minute.`;
-  return { headers, refusal: new GatewayError("RATE_LIMITED", message, { retryAfterMs }) };
+  return { headers, rejection: new GatewayError("RATE_LIMITED", message, { retryAfterMs }) };
 }

@@ -4,7 +4,7 @@ import type { SocketIoBinding } from "../../../packages/rooms/src/socket-io/bind
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { problemHeaders, toProblem } from "../http/problem.ts";
 import { requestIdOf } from "../http/request-id.ts";
-import { refuseUpgrade } from "../websocket/reject-upgrade.ts";
+import { rejectUpgrade } from "../websocket/reject-upgrade.ts";
 import type { GatewayHostOptions } from "./gateway-host.ts";
 
 export type SocketIoEndpointOptions = Omit<GatewayHostOptions, "addressOf">;
@@ -31,7 +31,7 @@ export class SocketIoEndpoint {
       response.setHeader("x-content-type-options", "nosniff");
       if (!response.closed) binding.handleRequest(request, response);
     } catch (error) {
-      const problem = toProblem(this.#refusal(error), requestIdOf(request));
+      const problem = toProblem(this.#rejection(error), requestIdOf(request));
       if (response.headersSent) response.destroy();
       else response.writeHead(problem.status, problemHeaders(problem)).end(JSON.stringify(problem));
     }
@@ -47,7 +47,7 @@ export class SocketIoEndpoint {
       const binding = await this.#bind();
       if (!socket.destroyed) binding.handleUpgrade(request, socket, head);
     } catch (error) {
-      refuseUpgrade(request, socket, this.#refusal(error));
+      rejectUpgrade(request, socket, this.#rejection(error));
     }
   }
 
@@ -73,7 +73,7 @@ export class SocketIoEndpoint {
     return this.#binding;
   }
 
-  #refusal(error: unknown) {
+  #rejection(error: unknown) {
     return toGatewayError(error, () => this.#options.log);
   }
 }

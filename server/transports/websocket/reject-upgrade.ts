@@ -7,9 +7,9 @@ import { toProblem } from "../http/problem.ts";
 import { requestIdOf } from "../http/request-id.ts";
 
 /** Responds to an upgrade with an HTTP error and closes the connection. */
-export function refuseUpgrade(request: IncomingMessage, socket: Socket, refusal: GatewayError, requestId = requestIdOf(request)): void {
-  const problem = toProblem(refusal, requestId);
-  const isOfOtherVersion = refusal.code === "PROTOCOL_VERSION_MISMATCH";
+export function rejectUpgrade(request: IncomingMessage, socket: Socket, rejection: GatewayError, requestId = requestIdOf(request)): void {
+  const problem = toProblem(rejection, requestId);
+  const isOfOtherVersion = rejection.code === "PROTOCOL_VERSION_MISMATCH";
   endWithProblem(socket, isOfOtherVersion ? { ...problem, supportedVersions: SUPPORTED_VERSIONS } : problem);
 }
 
@@ -18,7 +18,7 @@ export function refuseUpgrade(request: IncomingMessage, socket: Socket, refusal:
  *
  * @param reason the invalid header
  */
-export function refuseHandshake(request: IncomingMessage, socket: Socket, reason: string): void {
+export function rejectHandshake(request: IncomingMessage, socket: Socket, reason: string): void {
   socket.on("error", () => socket.destroy());
   const problem = toProblem(new GatewayError("INVALID_MESSAGE", `The WebSocket handshake is invalid: ${reason}.`), requestIdOf(request));
   // Section 4.4: name the supported version if the requested one is not supported.

@@ -7,10 +7,10 @@ import type { ServerOptions, WebSocket } from "ws";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import { refuseSocket } from "../http/unroutable.ts";
+import { rejectSocket } from "../http/unroutable.ts";
 import { COMMON_SOCKET_OPTIONS } from "./gateway-socket.ts";
 import { negotiate } from "./negotiation.ts";
-import { refuseHandshake, refuseUpgrade } from "./reject-upgrade.ts";
+import { rejectHandshake, rejectUpgrade } from "./reject-upgrade.ts";
 
 /** A protocol that is served over WebSockets. */
 export interface WebSocketEndpoint {
@@ -47,8 +47,8 @@ export function addWebSocketRoutes(app: FastifyInstance, endpoints: readonly Web
     // The response to an earlier request still uses the connection.
     if (socket._httpMessage) socket.destroy();
     else if (source === undefined) {
-      refuseSocket(request, socket, new GatewayError("NOT_FOUND", `There is no WebSocket endpoint at this path. Connect to ${paths}.`));
-    } else if (request.method !== "GET") refuseHandshake(request, socket, "Invalid HTTP method");
+      rejectSocket(request, socket, new GatewayError("NOT_FOUND", `There is no WebSocket endpoint at this path. Connect to ${paths}.`));
+    } else if (request.method !== "GET") rejectHandshake(request, socket, "Invalid HTTP method");
     else source.emit("upgrade", request, socket, head);
   };
 }
@@ -65,7 +65,7 @@ function addRoute(app: FastifyInstance, endpoint: WebSocketEndpoint, log: Logger
   };
   app.register(async (scope) => {
     await scope.register(fastifyWebsocket, { options } as WebsocketPluginOptions);
-    scope.websocketServer.on("wsClientError", ({ message }, socket, request) => refuseHandshake(request, socket as Socket, message));
+    scope.websocketServer.on("wsClientError", ({ message }, socket, request) => rejectHandshake(request, socket as Socket, message));
     scope.websocketServer.on("headers", (lines, raw) => {
       const upgrade = accepted.get(raw);
       const headers = Object.entries({ "X-Request-Id": upgrade?.request.id, ...upgrade?.headers });
@@ -75,7 +75,7 @@ function addRoute(app: FastifyInstance, endpoint: WebSocketEndpoint, log: Logger
       // After a reply, the plugin destroys the socket at once, and a client that has sent more would lose the response.
       reply.hijack();
       const shown = toGatewayError(error, () => log.child({ requestId: id }));
-      refuseUpgrade(raw, raw.socket, shown, id);
+      rejectUpgrade(raw, raw.socket, shown, id);
     });
     scope.addHook("preHandler", async (request, reply) => {
       const { raw } = request;

@@ -31,7 +31,7 @@ import { RECEIVED, SENT, VisibleProperties } from "./visibility.ts";
 
 /** Settings of a `SchemaWriter`. */
 export interface SchemaOptions {
-  /** Tells which types and properties exist in the version to describe. */
+  /** Decides which types and properties exist in the version to describe. */
   exists?: Existence;
   /** Types that need two definitions, because clients send other properties than the server. */
   twofold?: ReadonlySet<Type>;
@@ -42,7 +42,7 @@ export class SchemaWriter {
   readonly definitions = new Map<string, JsonSchema>();
   /** Types that need two definitions and have only one. Convert everything again with them in the options. */
   readonly missing = new Set<Type>();
-  /** Tells which types and properties exist in the version to describe. */
+  /** Decides which types and properties exist in the version to describe. */
   readonly exists: Existence;
   readonly #sources = new Map<string, { type: Type; form: Visibility }>();
   readonly #program: Program;

@@ -6,7 +6,7 @@ export const SENT = Visibility.Read;
 /** Properties that clients send: those of the body of a `PUT` request, which creates or updates. */
 export const RECEIVED = Visibility.Create | Visibility.Update;
 
-/** Tells which types have other properties when a client sends them than when the server does. */
+/** Decides which types have other properties when a client sends them than when the server does. */
 export class VisibleProperties {
   readonly #program: Program;
   readonly #different = new Map<Visibility, Map<Type, boolean>>();

@@ -44,7 +44,7 @@ const OPEN_MS = 1000;
 /** Maximum size of a received frame, in bytes. Well above the largest page of entries. */
 const MAX_BYTES = 32 * 1024 * 1024;
 /** Maximum length read from the response that rejects an upgrade, in UTF-16 code units. */
-const REFUSAL_LENGTH = 4096;
+const REJECTION_LENGTH = 4096;
 
 const SUBPROTOCOL = `${SUBPROTOCOL_PREFIX}${PROTOCOL_VERSION}`;
 
@@ -84,7 +84,7 @@ export class Connection {
     webSocket.on("open", () => {
       if (socket !== null) this.#opened(socket);
     });
-    webSocket.on("unexpected-response", (_request, response) => this.#refused(response));
+    webSocket.on("unexpected-response", (_request, response) => this.#rejected(response));
     webSocket.on("message", (data) => this.#receive(data as Buffer));
     webSocket.on("ping", () => this.#liveness.onReceived());
     webSocket.on("pong", () => this.#liveness.onReceived());
@@ -188,11 +188,11 @@ export class Connection {
   }
 
   /** Handles a response that rejects the upgrade. */
-  #refused(response: IncomingMessage): void {
+  #rejected(response: IncomingMessage): void {
     let body = "";
     response.setEncoding("utf8");
     response.on("data", (text: string) => {
-      if (body.length < REFUSAL_LENGTH) body += text;
+      if (body.length < REJECTION_LENGTH) body += text;
     });
     const done = () => this.#disconnect(parseErrorBody(body) ?? this.#unreachable(`it responded with status ${response.statusCode}`));
     response.once("end", done);

@@ -87,7 +87,7 @@ export class Subscription implements Routed, Listener {
     connection.send("watch/subscribe", params, {
       deadline: performance.now() + this.#connections.router.timeoutMs,
       answered: (result) => current(() => this.#confirmed(result as Subscribed)),
-      refused: (error) => current(() => this.#refused(error, connection)),
+      refused: (error) => current(() => this.#rejected(error, connection)),
       // `Listener.lost` handles it.
       lost: () => undefined,
       expired: () => current(() => this.#subscribeAgain()),
@@ -160,7 +160,7 @@ export class Subscription implements Routed, Listener {
     this.#started.resolve();
   }
 
-  #refused(error: ConcordanceError, connection: Connection): void {
+  #rejected(error: ConcordanceError, connection: Connection): void {
     const { router } = this.#connections;
     router.handleError(error, connection, false);
     if (error.code === "COMPACTED") {

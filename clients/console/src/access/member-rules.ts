@@ -16,7 +16,7 @@ export function assignableRoles(person: Person, roles: readonly RoleDefinition[]
   });
 }
 
-/** Tells whether a person who manages members may change this one, as the gateway decides it. Pure. */
+/** Returns whether a person who manages members may change this one, as the gateway decides it. Pure. */
 export function changeableMember(
   member: Member,
   members: readonly Member[],

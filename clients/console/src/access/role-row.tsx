@@ -18,7 +18,7 @@ interface RoleRowProps {
   readonly onDelete: () => void;
 }
 
-/** A role; opened, it tells its permissions and who has it. */
+/** A role; opened, it shows its permissions and who has it. */
 export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProps): JSX.Element {
   const { name, description, permissions, predefined } = role;
   const isWithin = permissions.every((permission) => person.permissions.includes(permission));

@@ -232,7 +232,7 @@ async function loaded(): Promise<Account | null> {
   return { user: signIn.user, isSso: Boolean(signIn.session.provider), sessions, passkeys, tenants: ofPerson, ssoProviders };
 }
 
-/** Returns browser and system of a device, as far as its user agent tells them. */
+/** Returns browser and system of a device, as far as its user agent names them. */
 function deviceName(userAgent: string): string {
   const browser = /Edg|Firefox|Chrome|Safari|diminuendo/i.exec(userAgent)?.[0];
   const system = /Windows|Android|iPhone|iPad|Mac|Linux/.exec(userAgent)?.[0];

@@ -11,7 +11,7 @@ export interface FileDiffProps {
   /** Null if the file is new. */
   readonly oldText: string | null;
   readonly newText: string;
-  /** Short remark beside the name, for example that the file was deleted. By default it tells new files. */
+  /** Short remark beside the name, for example that the file was deleted. By default it marks new files. */
   readonly note?: string | undefined;
   /** Called with a line that the person wants to talk about. Without it, lines have no numbers. */
   readonly onQuote?: (line: number, content: string) => void;

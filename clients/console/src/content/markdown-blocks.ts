@@ -18,7 +18,7 @@ export function readMarkdown(given: string, previous: Blocks | null): Blocks {
   if (previous?.text === text) return previous;
   const kept = previous !== null && text.startsWith(previous.text) ? closedBlocks(previous.tokens) : [];
   const length = kept.reduce((sum, { raw }) => sum + raw.length, 0);
-  // The lexer changes some characters, such as tabs. Then the blocks do not tell where they end.
+  // The lexer changes some characters, such as tabs. Then the blocks do not show where they end.
   const isExact = kept.length > 0 && kept.map(({ raw }) => raw).join("") === text.slice(0, length);
   const rest = new Lexer({ gfm: true, breaks: true }).lex(isExact ? text.slice(length) : text);
   return { text, tokens: isExact ? [...kept, ...rest] : rest };

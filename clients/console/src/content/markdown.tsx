@@ -132,7 +132,7 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
   });
 }
 
-/** Images are links, too: loading them would tell others that the text is being read. */
+/** Images are links, too: loading them would reveal to others that the text is being read. */
 function link({ href, title, tokens, text }: Tokens.Link | Tokens.Image): ComponentChildren {
   const address = withoutEntities(href);
   const content = tokens.length > 0 ? inline(tokens) : text || address;

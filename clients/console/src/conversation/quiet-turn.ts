@@ -1,6 +1,6 @@
 import type { TurnView } from "#sdk/view";
 
-/** Answer by which agents tell automations that there is nothing to report. */
+/** Answer by which agents signal to automations that there is nothing to report. */
 const NOTHING = "NOTHING_TO_REPORT";
 
 /** Whether an automation has looked in, and the agent had nothing to report. Pure. */

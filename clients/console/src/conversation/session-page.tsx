@@ -246,7 +246,7 @@ function Missing({ error }: { error: Error }): JSX.Element {
   );
 }
 
-/** Tells screen readers how a turn has ended. */
+/** Announces to screen readers how a turn has ended. */
 function useTurnAnnouncements(view: SessionView | null): void {
   const running = useRef<string | null>(null);
   useEffect(() => {

@@ -73,7 +73,7 @@ export class OpenSession {
   async run(text: string, attachments: readonly Attachment[] = []): Promise<void> {
     const { turnId, position } = await runTurn(this.id, text, attachments);
     const userId = identity.peek()?.userId ?? "";
-    // Only the others are told of it.
+    // Only the others are notified of it.
     if (turnId !== undefined && position !== undefined) {
       this.#receive({ type: "turn_queued", sessionId: this.id, turn: { turnId, text, userId }, position });
     }

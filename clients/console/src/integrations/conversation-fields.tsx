@@ -35,7 +35,7 @@ export function ConversationFields({ integration }: { readonly integration: Inte
         label={text.strangers}
         name="strangers"
         value={integration.strangers ?? ""}
-        choices={[["", text.refused], ...members.map(({ userId, email }) => [userId, text.actAs(email || userId)] as const)]}
+        choices={[["", text.rejected], ...members.map(({ userId, email }) => [userId, text.actAs(email || userId)] as const)]}
       />
     </>
   );

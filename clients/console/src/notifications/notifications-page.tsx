@@ -24,7 +24,7 @@ export type ChangeSettings = (
   changes: { readonly [Name in keyof NotificationSettings]: NotificationSettings[Name] | null },
 ) => Promise<void>;
 
-/** Choices of the person: what they are told of, how, and when. */
+/** Choices of the person: what they are notified of, how, and when. */
 export function NotificationsPage(): JSX.Element {
   return <SettingsFrame>{identity.value !== null && may("config:read") && <Settings />}</SettingsFrame>;
 }

@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 
 /** A message for screen readers. */
 export interface Announcement {
-  /** Tells a message from an earlier one with the same text, which would otherwise not be read again. */
+  /** Distinguishes a message from an earlier one with the same text, which would otherwise not be read again. */
   readonly id: number;
   readonly message: string;
 }

@@ -27,7 +27,7 @@ export const integrationText = {
   project: "Project of the sessions",
   noProject: "None",
   strangers: "People who are no members",
-  refused: "Are rejected",
+  rejected: "Are rejected",
   actAs: (name: string) => `Act with the permissions of ${name}`,
   keptHint: "Leave it empty to keep the stored one.",
   more: "More settings",

@@ -109,9 +109,9 @@ export class ConfigCalls {
       call.resolve(result as never);
       return;
     }
-    const refusal = toConfigError(error, call.method);
+    const rejection = toConfigError(error, call.method);
     const isUnknown = call.isUncertain || (error.data?.outcomeUnknown === true && call.retryPolicy !== "idempotent");
-    this.#fail(call, isUnknown ? unknownOutcome(call, refusal) : refusal);
+    this.#fail(call, isUnknown ? unknownOutcome(call, rejection) : rejection);
   }
 
   #send(sender: CallSender, call: PendingCall): void {

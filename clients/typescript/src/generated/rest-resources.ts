@@ -3372,7 +3372,7 @@ export class TenantsRest {
   }
 
   /**
-   * Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
+   * Archives a tenant. It stops like a suspended one, but its clients are asked not to retry. Fails with `CONFLICT` from the start of a
    * purge.
    *
    * `POST /api/v1/tenants/{tenantId}/archive`.

@@ -515,7 +515,7 @@ export interface AutomationPatch {
 }
 
 /**
- * Rule for telling the creator of an automation what the agent has answered, by the channels of their notification settings: never, always, or
+ * Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or
  * unless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that
  * somebody has to know.
  */
@@ -3404,7 +3404,7 @@ export interface PreferencesPatch {
 
 /** Problem details of an error (RFC 9457). */
 export interface ProblemDetails {
-  /** Always `about:blank`. Use `code` to tell errors apart. */
+  /** Always `about:blank`. Use `code` to distinguish errors. */
   type: string;
   /** Name of the HTTP status, for example `Not Found`. */
   title: string;

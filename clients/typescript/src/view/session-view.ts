@@ -32,7 +32,7 @@ import type {
 } from "../generated/types.ts";
 
 /*
- * Everything here is plain, immutable data. An object whose content did not change keeps its identity, so `===` tells whether it has
+ * Everything here is plain, immutable data. An object whose content did not change keeps its identity, so `===` shows whether it has
  * to be drawn again.
  */
 

@@ -11,7 +11,7 @@ export interface RoomLink {
   leave(room: JoinedRoom): Promise<void>;
 }
 
-/** Any event of a room. Its name tells the type of its data. */
+/** Any event of a room. Its name determines the type of its data. */
 export type MessageOf<Config extends RoomConfig> = {
   [Name in NameOf<Config>]: NumberedMessage<OutputOf<Config, Name>, Name>;
 }[NameOf<Config>];

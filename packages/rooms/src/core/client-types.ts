@@ -50,7 +50,7 @@ export interface TriggerRequest {
 
 /** Rooms of a client whose connection was lost. */
 export interface SuspendedClient {
-  /** Rooms that the client may believe to be in: also those of whose end it was told when the connection may have been lost already. */
+  /** Rooms that the client may believe to be in: also those of whose end it was notified when the connection may have been lost already. */
   readonly roomIds: readonly string[];
   readonly rooms: readonly SuspendedRoom[];
 }

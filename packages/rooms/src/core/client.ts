@@ -213,7 +213,7 @@ export class Client {
     return room;
   }
 
-  /** Remembers that it was told that it is no longer in a room, which it may not have received. For the core and bindings. */
+  /** Remembers that it was notified that it is no longer in a room, which it may not have received. For the core and bindings. */
   noteRemoval(roomId: string): void {
     this.#removals = this.#recentRemovals();
     this.#removals.delete(roomId);

@@ -72,7 +72,7 @@ export class People {
     this.#leaveTimer ??= setTimeout(this.#removeAbsent, ABSENCE_MS).unref();
   }
 
-  /** Removes everybody, without telling it. */
+  /** Removes everybody, without a notification. */
   clear(): void {
     clearTimeout(this.#leaveTimer);
     clearTimeout(this.#changeTimer);

@@ -105,7 +105,7 @@ export class Rooms {
       client.noteRemoval(id);
       client.leave(id);
     }
-    this.#tell({ type: "updated", room: known });
+    this.#notify({ type: "updated", room: known });
     this.hooks.notify("onUpdated", known);
     return known;
   }
@@ -114,7 +114,7 @@ export class Rooms {
   async forget(roomId: string): Promise<void> {
     const room = this.#rooms.get(roomId);
     if (room === undefined) return;
-    this.#tell({ type: "deleted", room });
+    this.#notify({ type: "deleted", room });
     room.announce({ type: "deleted", roomId });
     for (const client of room.clients) {
       client.noteRemoval(roomId);
@@ -298,7 +298,7 @@ export class Rooms {
   #add(definition: RoomDefinition, logId: string): Room {
     const room = this.#newRoom(definition, logId);
     this.#rooms.set(room.id, room);
-    this.#tell({ type: "created", room });
+    this.#notify({ type: "created", room });
     this.hooks.notify("onCreated", room);
     return room;
   }
@@ -310,7 +310,7 @@ export class Rooms {
     return new Room(definition, logId, { ...parts, deletion: this.#retention.deletionOf(logId) });
   }
 
-  #tell(change: RoomChange): void {
+  #notify(change: RoomChange): void {
     for (const watcher of this.#watchers) watcher(change);
   }
 

@@ -12,8 +12,8 @@ import type { Handles } from "./handles.ts";
 import { Err, Ok, type Result } from "./result.ts";
 
 /**
- * Result of sending an event. Read at once, it tells whether the event was rejected without waiting for an asynchronous schema or hook.
- * Awaited, it tells the final result, when the event is stored and sent. It never rejects.
+ * Result of sending an event. Read at once, it shows whether the event was rejected without waiting for an asynchronous schema or hook.
+ * Awaited, it gives the final result, when the event is stored and sent. It never rejects.
  */
 export type TriggerResult = Result<undefined> & Promise<Result<{ readonly seq: number }>>;
 

@@ -7,7 +7,7 @@ const NAMED_ROOMS = 32;
 
 /**
  * Cursors for the time in which a client catches up in one of several rooms. Events then arrive in another order than they were published,
- * so that the last one does not tell what the client has of other rooms. These cursors name the last event of each room instead.
+ * so that the last one does not show what the client has of other rooms. These cursors name the last event of each room instead.
  */
 export class CatchUp {
   /** Number of replays that have not ended. */

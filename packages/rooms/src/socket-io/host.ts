@@ -34,7 +34,7 @@ export interface SocketIoHost {
   readonly authenticateMs?: number;
   /** Receives errors that clients learn nothing about. */
   readonly onError: ErrorHandler;
-  /** Converts errors of the host to what clients are told. Returns undefined for unexpected ones. */
+  /** Converts errors of the host to what clients receive. Returns undefined for unexpected ones. */
   describeError?(error: unknown): Failure | undefined;
   /** Maximum size of the data that a client has not read, in bytes. Default: 8 MiB. */
   readonly sendBufferBytes?: number;
@@ -67,7 +67,7 @@ export class ConnectionTaken extends Error {
   }
 }
 
-/** Converts an error to what a client is told. Reports unexpected ones to the host. */
+/** Converts an error to what a client receives. Reports unexpected ones to the host. */
 export function failureOf(error: unknown, where: string, host: Pick<SocketIoHost, "onError" | "describeError">): Failure {
   if (error instanceof RoomError) {
     const { code, message, retryAfterMs } = error;

@@ -55,8 +55,8 @@ export function gathered(args: readonly Argument[], indent: string): string {
 
 /** Returns the docstring of a method: its description, then its arguments. */
 export function methodDoc(doc: string, args: readonly Argument[], indent: string): string {
-  const told = args.filter(({ doc: about }) => about !== "");
-  const lines = told.map(({ wireName, doc: about }) => `${snakeCase(wireName)}: ${about.split("\n").join("\n  ")}`);
+  const documented = args.filter(({ doc: about }) => about !== "");
+  const lines = documented.map(({ wireName, doc: about }) => `${snakeCase(wireName)}: ${about.split("\n").join("\n  ")}`);
   return docString(
     [doc, ...(lines.length > 0 ? [`Arguments:\n\n${lines.map((line) => `- ${line}`).join("\n")}`] : [])].join("\n\n"),
     indent,

@@ -19,7 +19,7 @@ export const PLAIN_FORMAT: TextFormat = { encoding: "utf-8", hasMark: false };
 
 const MARK = "\ufeff";
 /** Control characters that no text contains. Tab, line ends, form feed and escape sequences are allowed. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: they tell binary files from texts
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they distinguish binary files from texts
 const BINARY = /[\u0000-\u0007\u000e-\u001a\u001c-\u001f]/;
 
 /**

@@ -53,7 +53,7 @@ export interface ToolOutcome {
   readonly content?: ToolContent[];
 }
 
-/** A tool call failed. The message tells the model why, and what to do instead. */
+/** A tool call failed. The message explains to the model why, and what to do instead. */
 export class ToolFailure extends Error {
   override readonly name = "ToolFailure";
   /** Result for people, such as the terminal of a command. */

@@ -1,6 +1,6 @@
 import type { Storage } from "../../../core/storage/storage.ts";
 
-/** Tells runs that work in this process that somebody has decided one of their steps. */
+/** Notifies runs that work in this process that somebody has decided one of their steps. */
 export class Decisions {
   readonly #waiting = new Map<string, PromiseWithResolvers<void>>();
 

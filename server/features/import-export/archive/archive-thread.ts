@@ -17,7 +17,7 @@ export interface ThreadStart {
 /** Result of a call, or the message of its `TransferError`. */
 export interface Outcome {
   readonly value?: unknown;
-  readonly refusal?: string;
+  readonly rejection?: string;
   readonly findings: TallySnapshot;
 }
 
@@ -65,9 +65,9 @@ export async function withArchiveThread<Target, Result>(
   const abort = () => void Atomics.store(aborted, 0, 1);
   const send = async (name: string, request: unknown) => {
     signal.throwIfAborted();
-    const { value, refusal, findings } = await thread.call(name, request);
+    const { value, rejection, findings } = await thread.call(name, request);
     tally.add(findings);
-    if (refusal !== undefined) throw new TransferError(refusal);
+    if (rejection !== undefined) throw new TransferError(rejection);
     return value;
   };
   signal.addEventListener("abort", abort);

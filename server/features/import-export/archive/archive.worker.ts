@@ -36,7 +36,7 @@ async function handle({ id, call, request }: CallMessage): Promise<void> {
     const value: unknown = await (call === "start" ? start(request as ThreadStart) : run());
     post({ id, result: { value, findings: tally.take() } satisfies Outcome });
   } catch (error) {
-    if (error instanceof TransferError) return post({ id, result: { refusal: error.message, findings: tally.take() } satisfies Outcome });
+    if (error instanceof TransferError) return post({ id, result: { rejection: error.message, findings: tally.take() } satisfies Outcome });
     const { failure, message } = toStorageError(error);
     post({ id, error: { failure, message } });
   }

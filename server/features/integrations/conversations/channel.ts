@@ -67,8 +67,8 @@ export interface Channel<Content = unknown> {
   find(thread: string, key: string): Promise<string | null>;
   /** Returns who somebody is. */
   person(id: string): Promise<Person>;
-  /** Tells a person why their message has no effect, if possible only them. @param hasSession whether the thread has a session */
-  tell(thread: string, personId: string, text: string, hasSession: boolean): Promise<void>;
+  /** Explains to a person why their message has no effect, if possible only them. @param hasSession whether the thread has a session */
+  notify(thread: string, personId: string, text: string, hasSession: boolean): Promise<void>;
   threadHistory(message: IncomingMessage): Promise<ThreadHistory>;
   /** Returns the content of an attached file. Channels without files have no such method. */
   read?(file: IncomingFile): Promise<Buffer>;

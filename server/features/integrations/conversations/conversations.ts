@@ -54,7 +54,7 @@ export class Conversations {
     this.#inbox = new MessageInbox({
       store,
       handle: (message) => this.#pass(message),
-      onFailure: ({ thread, author }, error) => this.#tellError(thread, author, error),
+      onFailure: ({ thread, author }, error) => this.#reportError(thread, author, error),
       log,
       now,
     });
@@ -91,14 +91,14 @@ export class Conversations {
     try {
       const conversation = await store.ofThread(thread);
       const member = await this.#member(personId);
-      if (member === null || conversation === null) return await channel.tell(thread, personId, STRANGER, conversation !== null);
+      if (member === null || conversation === null) return await channel.notify(thread, personId, STRANGER, conversation !== null);
       const session = await this.#find(conversation);
       const request = session.requests.find((open) => open.requestId === requestId);
       const answer = request === undefined ? undefined : requestPost(request).choices[index]?.answer;
       if (answer === undefined) throw new GatewayError("QUESTION_NOT_FOUND", "This has been answered already, or the turn has ended.");
       await this.#answer(conversation, member, { requestId, ...answer });
     } catch (error) {
-      await this.#tellError(thread, personId, error);
+      await this.#reportError(thread, personId, error);
     }
   }
 
@@ -121,7 +121,7 @@ export class Conversations {
     const known = await store.ofThread(thread);
     if (known === null && !starts) return;
     const member = await this.#member(author);
-    if (member === null) return channel.tell(thread, author, STRANGER, known !== null);
+    if (member === null) return channel.notify(thread, author, STRANGER, known !== null);
     const conversation = known ?? (await this.#begin(message, member));
     const session = await this.#find(conversation);
     const isFirst = session.lastSeq === 0;
@@ -208,12 +208,12 @@ export class Conversations {
     await background.answer({ tenantId, sessionId, userId: member.userId, correlationId: answer.requestId, message });
   }
 
-  /** Tells a person why their message or answer has no effect. Never rejects. */
-  async #tellError(thread: string, personId: string, error: unknown): Promise<void> {
+  /** Explains to a person why their message or answer has no effect. Never rejects. */
+  async #reportError(thread: string, personId: string, error: unknown): Promise<void> {
     const { channel, store, log } = this.#options;
     const { message } = toGatewayError(error, () => log);
     try {
-      await channel.tell(thread, personId, message, (await store.ofThread(thread)) !== null);
+      await channel.notify(thread, personId, message, (await store.ofThread(thread)) !== null);
     } catch (failure) {
       log.warn({ error: failure }, "sending an error to a thread failed");
     }

@@ -39,7 +39,7 @@ interface FollowedLog extends Pick<ThreadFollowersOptions, "broadcaster"> {
 export class ThreadFollowers {
   readonly #options: ThreadFollowersOptions;
   readonly #closing = new AbortController();
-  /** Sessions that are followed. The value tells whether to look again at the end, because there may be more events by then. */
+  /** Sessions that are followed. The value shows whether to look again at the end, because there may be more events by then. */
   readonly #followed = new Map<string, boolean>();
   readonly #running = new Set<Promise<void>>();
   /** Last entry of the journal that was read; null before `open`. */

@@ -20,7 +20,7 @@ const STOP_NOTES: Readonly<Record<string, string>> = {
 
 /**
  * The posts that a thread has to show for the log of a session. A post that changes is replaced by another object under the same key, so that
- * comparing objects tells what has changed. The same events always lead to the same posts and keys.
+ * comparing objects shows what has changed. The same events always lead to the same posts and keys.
  */
 export class ThreadPosts {
   readonly #isFromThread: (clientTurnId: string | undefined) => boolean;

@@ -108,7 +108,7 @@ export class GitProxy {
       await this.#forward(request, response);
     } catch (error) {
       if (response.headersSent) response.destroy();
-      else refuse(response, 502, reasonOf(error));
+      else reject(response, 502, reasonOf(error));
     }
   }
 
@@ -117,11 +117,11 @@ export class GitProxy {
     const [, key, owner = "", name = "", action = ""] = REQUEST.exec(pathname) ?? [];
     for (const [sessionId, { tenantId }] of this.#grants) if (!this.serves(tenantId, sessionId)) this.end(sessionId);
     const grant = [...this.#grants.values()].find((each) => each.key === key);
-    if (grant === undefined) return refuse(response, 403, "The session of this key has ended.");
+    if (grant === undefined) return reject(response, 403, "The session of this key has ended.");
     const isRepository = owner.toLowerCase() === grant.owner.toLowerCase() && name.toLowerCase() === grant.name.toLowerCase();
-    if (!isRepository) return refuse(response, 403, `This session has access to ${grant.owner}/${grant.name} only.`);
+    if (!isRepository) return reject(response, 403, `This session has access to ${grant.owner}/${grant.name} only.`);
     const isRead = action === "info/refs" && request.method === "GET" && SERVICES.includes(searchParams.get("service"));
-    if (!isRead && (action === "info/refs" || request.method !== "POST")) return refuse(response, 403, "Only fetch and push are possible.");
+    if (!isRead && (action === "info/refs" || request.method !== "POST")) return reject(response, 403, "Only fetch and push are possible.");
 
     const access = await this.#options.access(grant.tenantId);
     const url = new URL(`${gitHostOf(access)}/${grant.owner}/${grant.name}.git/${action}`);
@@ -141,11 +141,11 @@ export class GitProxy {
     if (statusCode === 401) {
       answer.resume();
       this.#options.onRefused(grant.tenantId);
-      return refuse(response, 403, "GitHub rejects the token of the tenant, or it has no access to this repository.");
+      return reject(response, 403, "GitHub rejects the token of the tenant, or it has no access to this repository.");
     }
     if (statusCode >= 300 && statusCode < 400) {
       answer.resume();
-      return refuse(response, 502, "The repository has moved. Begin a new session with its new name.");
+      return reject(response, 502, "The repository has moved. Begin a new session with its new name.");
     }
     response.writeHead(statusCode, picked(answer, RESPONSE_HEADERS));
     await pipeline(answer, response);
@@ -176,7 +176,7 @@ function picked({ headers }: IncomingMessage, names: readonly string[]): Record<
 }
 
 /** Sends an error that git shows to whoever has called it. */
-function refuse(response: ServerResponse, status: number, message: string): void {
+function reject(response: ServerResponse, status: number, message: string): void {
   response.writeHead(status, { "content-type": "text/plain", connection: "close" }).end(`${message}\n`);
 }
 

@@ -81,7 +81,7 @@ export class RepositoryClones {
     if (this.#isClosing) return Promise.resolve(CANCELLED);
     const stop = new AbortController();
     const done = this.#queueOf(tenantId)
-      .execute(({ signal }) => this.#cloneAndTell(tenantId, sessionId, signal), stop.signal)
+      .execute(({ signal }) => this.#cloneAndReport(tenantId, sessionId, signal), stop.signal)
       // Only a clone that was stopped while it waited.
       .catch(() => CANCELLED)
       .finally(() => this.#running.delete(sessionId));
@@ -95,7 +95,7 @@ export class RepositoryClones {
     return queue;
   }
 
-  async #cloneAndTell(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
+  async #cloneAndReport(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
     const { recordOf, changed, log } = this.#options;
     try {
       const { repository, createdBy } = await recordOf(tenantId, sessionId);

@@ -53,7 +53,7 @@ export class LinearChannel implements Channel<string> {
   }
 
   /** Linear has no private messages, so a person gets the same text only once in an issue. */
-  async tell(issueId: string, personId: string, text: string): Promise<void> {
+  async notify(issueId: string, personId: string, text: string): Promise<void> {
     const key = `${issueId}/${personId}/${text}`;
     if ((await this.find(issueId, key)) === null) await this.send(issueId, key, text);
   }

@@ -59,7 +59,7 @@ export class LinearIntegration implements Integration {
     return this.#connections.replace(tenantId, connection === null ? null : open);
   }
 
-  /** Handles a webhook. It only tells which issue has changed, so a repeated or late one does no harm. */
+  /** Handles a webhook. It only shows which issue has changed, so a repeated or late one does no harm. */
   async receive(tenantId: string, { headers, body }: ReceivedRequest) {
     const connection = this.#connections.get(tenantId);
     const secret = connection?.signingSecret;

@@ -77,7 +77,7 @@ export class SlackChannel implements Channel<SlackMessage> {
     return person;
   }
 
-  async tell(thread: string, personId: string, text: string, hasSession: boolean): Promise<void> {
+  async notify(thread: string, personId: string, text: string, hasSession: boolean): Promise<void> {
     const { channel, ts } = partsOf(thread);
     // Slack shows no private message in a thread without answers.
     const place = hasSession ? { channel, thread_ts: ts } : { channel };

@@ -12,7 +12,7 @@ export interface PushChannelOptions {
   readonly keys: Pick<PushKeys, "get">;
   /** Devices name the URLs of their push services themselves, so it must contact none in private networks. */
   readonly fetch: typeof fetch;
-  /** Address of the gateway, which tells push services who sends; null if it is unknown. */
+  /** Address of the gateway, which identifies the sender to push services; null if it is unknown. */
   readonly publicUrl: string | null;
   readonly log: Logger;
 }

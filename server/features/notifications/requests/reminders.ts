@@ -25,7 +25,7 @@ interface Waiting {
 const REMIND: JobType<Waiting> = "notification.remind";
 const TIME_LIMIT_MS = 60_000;
 
-/** Tells whoever runs a session that its agent waits for an answer. */
+/** Notifies whoever runs a session that its agent waits for an answer. */
 export class Reminders {
   readonly #options: RemindersOptions;
 
@@ -54,7 +54,7 @@ export class Reminders {
     if (found === null) return [];
     const { session, post } = found;
     const users = [...(session.runner === null ? [] : [session.runner]), session.createdBy];
-    const told = await recipientsOf(members, tenantId, users, "session:write");
+    const recipients = await recipientsOf(members, tenantId, users, "session:write");
     const item = {
       kind: "request",
       title: session.name,
@@ -62,7 +62,7 @@ export class Reminders {
       subject: `sessions/${sessionId}`,
       key: requestId,
     };
-    return (await Promise.all(told.map((userId) => delivery.tell(tenantId, { ...item, userId })))).flat();
+    return (await Promise.all(recipients.map((userId) => delivery.tell(tenantId, { ...item, userId })))).flat();
   }
 }
 

@@ -23,7 +23,7 @@ export function newKeyText(id: string): string {
   return text + checksumOf(text);
 }
 
-/** Returns the ID of an API key; null if the text is none. The checksum tells keys from other tokens without a look at the disk. */
+/** Returns the ID of an API key; null if the text is none. The checksum distinguishes keys from other tokens without a look at the disk. */
 export function keyIdOf(text: string): string | null {
   const [, id, checksum] = KEY.exec(text) ?? [];
   return id !== undefined && checksum === checksumOf(text.slice(0, -CHECKSUM_LENGTH)) ? id : null;

@@ -21,7 +21,7 @@ export interface JwtVerifierOptions {
   tenant: string | null;
   /** Users that the issuer may authenticate; all by default. */
   binding?: IssuerBinding;
-  /** Whether the tokens tell how and when the user signed in, and in which session. */
+  /** Whether the tokens state how and when the user signed in, and in which session. */
   hasSignIn?: boolean;
   /** The gateways on which failed attempts count together. */
   gateways?: Gateways | undefined;
@@ -106,7 +106,7 @@ export class JwtVerifier implements TokenVerifier {
       });
       return payload;
     } catch (error) {
-      throw toRefusal(error);
+      throw toRejection(error);
     }
   }
 }
@@ -118,7 +118,7 @@ function spellings(issuer: string): string[] {
 }
 
 /** Converts a verification error. Unavailable keys are not the caller's fault and do not count as a failed attempt. */
-function toRefusal(error: unknown): GatewayError {
+function toRejection(error: unknown): GatewayError {
   if (!(error instanceof errors.JOSEError))
     return new GatewayError("UPSTREAM_TIMEOUT", "The issuer's keys cannot be fetched. Retry later.", { retryAfterMs: 5000 });
   if (error instanceof errors.JWTExpired) return authFailed("The token has expired.");

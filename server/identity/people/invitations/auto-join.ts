@@ -27,7 +27,7 @@ interface Person {
   readonly email: string;
 }
 
-/** Topic of the news that somebody has joined. The entry in the journal does not tell whether the tenant is notified of it. */
+/** Topic of the news that somebody has joined. The entry in the journal does not show whether the tenant is notified of it. */
 const JOINED = "member.joined";
 
 /** Makes people members who may join a tenant without an invitation. */

@@ -63,7 +63,7 @@ export class MembersService implements MembersHandlers<Call> {
 
   async #add(userId: string, grant: RoleGrant, call: Call): Promise<void> {
     const { name: role } = grant;
-    refuseOwnersToAdmins(call, role);
+    rejectOwnersToAdmins(call, role);
     const statement = addMember(userId, role, this.#options.now());
     await this.#options.index.add(call.membership.tenantId, userId);
     await this.#transact(
@@ -78,7 +78,7 @@ export class MembersService implements MembersHandlers<Call> {
   async #setRole(userId: string, grant: RoleGrant, call: Call): Promise<void> {
     const { name: role } = grant;
     const existing = await this.#existing(userId, call);
-    refuseOwnersToAdmins(call, role, existing);
+    rejectOwnersToAdmins(call, role, existing);
     requireGrant(grantOf(existing), call, OVER_ME);
     const statement = setRole(userId, role, this.#options.now());
     const entry = { type: "member.role_changed", subject: `members/${userId}`, data: { role } } as const;
@@ -88,7 +88,7 @@ export class MembersService implements MembersHandlers<Call> {
 
   async #remove(userId: string, call: Call): Promise<void> {
     const existing = await this.#existing(userId, call);
-    refuseOwnersToAdmins(call, null, existing);
+    rejectOwnersToAdmins(call, null, existing);
     requireGrant(grantOf(existing), call, OVER_ME);
     const statement = removeMember(userId, this.#options.now());
     const entry = { type: "member.removed", subject: `members/${userId}`, data: {} } as const;
@@ -109,14 +109,14 @@ export class MembersService implements MembersHandlers<Call> {
     call: Call,
     statement: Statement,
     entry: EntryDraft,
-    refusal: () => GatewayError,
+    rejection: () => GatewayError,
     further: readonly Statement[] = [],
   ): Promise<void> {
     const registry = { kind: "registry", tenantId: call.membership.tenantId } as const;
     try {
       await this.#options.storage.transact(registry, [statement, journalEntry(call.origin, entry), ...further]);
     } catch (error) {
-      throw isConditionFailure(error) ? refusal() : error;
+      throw isConditionFailure(error) ? rejection() : error;
     }
   }
 
@@ -153,7 +153,7 @@ function requireGrant({ name, permissions }: RoleGrant, { membership }: Call, re
 }
 
 /** Rejects changes of owners by others, and by API keys that lack a permission of their owner. */
-function refuseOwnersToAdmins({ membership }: Call, role: string | null, existing?: MemberRow): void {
+function rejectOwnersToAdmins({ membership }: Call, role: string | null, existing?: MemberRow): void {
   if (mayManageOwners(membership)) return;
   if (role === "owner" || existing?.role === "owner")
     throw new GatewayError("FORBIDDEN", "Only an owner can add, demote or remove an owner.");

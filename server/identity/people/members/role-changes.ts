@@ -48,7 +48,7 @@ export class RoleChanges {
   }
 
   /**
-   * Applies new permissions of a role to its members. Tells only themselves, each once per connection, because a role may have many.
+   * Applies new permissions of a role to its members. Notifies only themselves, each once per connection, because a role may have many.
    *
    * @param afterReply runs a function that may close the connection of the request
    */

@@ -154,11 +154,11 @@ class PromptReader {
   /** Applies the same limits as for turns that are started over REST. */
   #check(text: string): void {
     if (SessionsRunTurn_body({ text, attachments: this.#attachments })) return;
-    throw this.#refusal(explain(SessionsRunTurn_body.errors)[0]);
+    throw this.#rejection(explain(SessionsRunTurn_body.errors)[0]);
   }
 
   /** Converts a validation error of the turn to one of the prompt's content blocks. */
-  #refusal(detail = { path: "", message: "is not valid" }): GatewayError {
+  #rejection(detail = { path: "", message: "is not valid" }): GatewayError {
     const [, attachment, field = ""] = ATTACHMENT.exec(detail.path) ?? [];
     if (attachment !== undefined) return invalidField(`/prompt/${this.#origins[Number(attachment)]}`, `${field} ${detail.message}`.trim());
     return invalidField("/prompt", detail.path === "/attachments" ? `attachments ${detail.message}` : detail.message);

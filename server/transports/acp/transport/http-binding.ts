@@ -10,7 +10,7 @@ import type { UpgradeGuard } from "../../websocket/upgrade-guard.ts";
 import type { AcpConnection } from "../acp-connection.ts";
 import type { AcpGateway } from "../acp-gateway.ts";
 import { type RpcMessage, readRpcMessage } from "../json-rpc.ts";
-import { refusalFrame } from "../rpc-error.ts";
+import { rejectionFrame } from "../rpc-error.ts";
 import { HttpChannel, type StreamResponse } from "./http-channel.ts";
 
 /** Header with the ID of the connection that a request belongs to. */
@@ -105,7 +105,7 @@ export class AcpHttpBinding {
    */
   async post({ headers, body, address }: PostedMessage, caller: Authenticated | null): Promise<PostAnswer> {
     const message = readRpcMessage(body);
-    if (message.kind === "refused") return { status: 400, json: refusalFrame(message.id, message.refusal) };
+    if (message.kind === "refused") return { status: 400, json: rejectionFrame(message.id, message.rejection) };
     if (message.kind === "request" && message.method === "initialize") {
       if (headers[CONNECTION_HEADER] !== undefined)
         throw misplaced(CONNECTION_HEADER, "must be omitted, because initialize opens a new connection");

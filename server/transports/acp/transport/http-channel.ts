@@ -53,7 +53,7 @@ export class HttpChannel implements AcpChannel {
     this.address = address;
     this.#onClosed = onClosed;
     this.#heartbeat = setInterval(() => {
-      for (const stream of this.#read()) stream.beat();
+      for (const stream of this.#read()) stream.sendHeartbeat();
     }, LIMITS.heartbeatInterval);
     this.#watchSilence();
   }

@@ -26,24 +26,24 @@ export type AcpRequests = Pick<AcpHttpBinding, "authenticate" | "addressOf" | "p
 export interface AcpRoutesOptions {
   readonly binding: AcpRequests;
   /** Sends an error response. */
-  readonly refuse: (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
+  readonly reject: (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
   /** Called after each response, for metrics. */
   readonly onOutcome: (outcome: { operation: string; status: number; durationMs: number }) => void;
 }
 
 /** Adds the routes of the Agent Client Protocol over HTTP, as defined by its proposal "Streamable HTTP". */
-export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: AcpRoutesOptions): void {
+export function addAcp(app: FastifyInstance, { binding, reject, onOutcome }: AcpRoutesOptions): void {
   app.register(async (acp) => {
     const callers = new WeakMap<FastifyRequest, Authenticated | null>();
     const callerOf = (request: FastifyRequest) => callers.get(request) ?? null;
     acp.removeAllContentTypeParsers();
     acp.addContentTypeParser("*", { parseAs: "buffer", bodyLimit: LIMITS.acpFrameBytes }, (_request, body, done) => done(null, body));
-    acp.setErrorHandler((error: FastifyError, request, reply) => refuse(translate(error), request, reply));
+    acp.setErrorHandler((error: FastifyError, request, reply) => reject(translate(error), request, reply));
     // Authenticate before the body is read.
     acp.addHook("onRequest", async (request, reply) => {
       reply.header("x-request-id", request.id);
       callers.set(request, await binding.authenticate(request.raw));
-      if (request.method === "POST" && !isJson(request)) return refuseAs(415, "Send a message as application/json.", request, reply);
+      if (request.method === "POST" && !isJson(request)) return rejectAs(415, "Send a message as application/json.", request, reply);
     });
     acp.addHook("preParsing", async (request, _reply, payload) => {
       const most = await binding.bodyLimit(request.headers, callerOf(request));
@@ -63,7 +63,7 @@ export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: Acp
       return reply.type(JSON_TYPE).send(answer.json);
     });
     acp.get(SOCKETS.acp, { exposeHeadRoute: false }, async (request, reply) => {
-      if (!request.headers.accept?.toLowerCase().includes(SSE_TYPE)) return refuseAs(406, `Accept ${SSE_TYPE}.`, request, reply);
+      if (!request.headers.accept?.toLowerCase().includes(SSE_TYPE)) return rejectAs(406, `Accept ${SSE_TYPE}.`, request, reply);
       const over = new AbortController();
       reply.raw.once("close", () => over.abort());
       const stream = await binding.get(request.headers, callerOf(request), { over: over.signal, destroy: () => reply.raw.destroy() });
@@ -79,7 +79,7 @@ export function addAcp(app: FastifyInstance, { binding, refuse, onOutcome }: Acp
     acp.route({
       method: ["HEAD", "PATCH", "PUT"],
       url: SOCKETS.acp,
-      handler: async (request, reply) => refuseAs(405, `Use one of ${METHODS}.`, request, reply.header("allow", METHODS)),
+      handler: async (request, reply) => rejectAs(405, `Use one of ${METHODS}.`, request, reply.header("allow", METHODS)),
     });
   });
 }
@@ -94,7 +94,7 @@ function bodyOf({ body }: FastifyRequest): Buffer {
 }
 
 /** Sends an error response with a specific status code. */
-function refuseAs(status: number, message: string, request: FastifyRequest, reply: FastifyReply): FastifyReply {
+function rejectAs(status: number, message: string, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const problem = toProblem(new GatewayError("INVALID_MESSAGE", message), request.id, status);
   sendProblemDetails(problem, request, reply);
   return reply;

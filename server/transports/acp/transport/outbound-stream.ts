@@ -46,7 +46,7 @@ export class OutboundStream {
   }
 
   /** Sends a heartbeat unless other data is waiting. */
-  beat(): void {
+  sendHeartbeat(): void {
     if (this.#waitingBytes === 0) this.push(HEARTBEAT);
   }
 

@@ -22,7 +22,7 @@ const CONNECTION_HEADER = "Acp-Connection-Id";
 const BINARY: RpcMessage = {
   kind: "refused",
   id: null,
-  refusal: new GatewayError("INVALID_REQUEST", "Binary frames are not supported. Send messages as text frames."),
+  rejection: new GatewayError("INVALID_REQUEST", "Binary frames are not supported. Send messages as text frames."),
 };
 
 export interface WebSocketBindingOptions {

@@ -24,7 +24,7 @@ export function discriminated(protocol: Pick<ProtocolModel, "$defs">, { anyOf = 
 
 /**
  * Finds a property that narrows a union down. Unlike with `discriminated`, members may be unions themselves, and those that share a
- * value become one option. Returns undefined if no property tells any members apart.
+ * value become one option. Returns undefined if no property distinguishes any members.
  */
 export function narrowed(protocol: Pick<ProtocolModel, "$defs">, schema: JsonSchema): Discriminated | undefined {
   const { anyOf: members = [] } = schema;

@@ -60,7 +60,9 @@ function received(protocol: ProtocolModel, side: Side): string[] {
     (method) =>
       `${docComment(method.doc, "  ")}  ${propertyName(method.name)}: { params: types.${method.params}; result: types.${method.result} };\n`,
   );
-  const told = notifications.map(({ name: key, doc, params }) => `${docComment(doc, "  ")}  ${propertyName(key)}: types.${params};\n`);
+  const notificationLines = notifications.map(
+    ({ name: key, doc, params }) => `${docComment(doc, "  ")}  ${propertyName(key)}: types.${params};\n`,
+  );
   const outgoing = [...methods, ...notifications].map(
     (call) =>
       `  ${propertyName(call.name)}: { positions: ${positionsOf(protocol, call)}, serialize: serializers.serialize${call.params} },\n`,
@@ -70,7 +72,7 @@ function received(protocol: ProtocolModel, side: Side): string[] {
   );
   return [
     `/** Methods of the ${name} with their parameters and results. */\nexport interface ${Name}Calls {\n${calls.join("")}}`,
-    `/** Notifications that the ${name} receives, with their parameters. */\nexport interface ${Name}Notifications {\n${told.join("")}}`,
+    `/** Notifications that the ${name} receives, with their parameters. */\nexport interface ${Name}Notifications {\n${notificationLines.join("")}}`,
     `/** Calls and notifications that the ${other} sends. */\nconst TO_${name.toUpperCase()}: Readonly<Record<string, peer.Outgoing>> = {\n${outgoing.join("")}};`,
     notifications.length === 0
       ? ""

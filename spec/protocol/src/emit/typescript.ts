@@ -36,14 +36,14 @@ export function typescriptFiles(protocol: ProtocolModel): Map<string, string> {
   };
   const has = (list: readonly unknown[]) => list.length > 0;
   const calls = [...methods, ...clientMethods];
-  const told = [...notifications, ...clientNotifications];
+  const allNotifications = [...notifications, ...clientNotifications];
   const written = [
     ...events.map(({ model }) => model),
     ...clientMethods.map(({ result }) => result),
-    ...[...calls, ...told].map(({ params }) => params),
+    ...[...calls, ...allNotifications].map(({ params }) => params),
   ];
   add("stored-types.ts", storedTypes(protocol).size > 0, () => emitStoredTypes(protocol));
-  add("serializers.ts", has(events) || has(calls) || has(told), () => emitSerializers(protocol, written));
+  add("serializers.ts", has(events) || has(calls) || has(allNotifications), () => emitSerializers(protocol, written));
   add("events.ts", has(messages) || has(events), () => emitEvents(protocol));
   add("handlers.ts", has(messages), () => emitHandlers(protocol));
   add("messages.ts", has(messages), () => emitDispatch(protocol));
@@ -54,7 +54,7 @@ export function typescriptFiles(protocol: ProtocolModel): Map<string, string> {
   add("notifications.ts", has(notifications), () => emitNotifications(protocol));
   add("client-method-handlers.ts", has(clientMethods), () => emitMethodHandlers(ofClient, "client"));
   add("client-methods.ts", has(clientMethods), () => emitMethods(ofClient, "client-"));
-  add("peers.ts", has(calls) || has(told), () => emitPeers(protocol));
+  add("peers.ts", has(calls) || has(allNotifications), () => emitPeers(protocol));
   addValidators("validators", [...messages.map(({ model }) => model), ...published]);
   addValidators(
     "method-validators",
@@ -66,7 +66,7 @@ export function typescriptFiles(protocol: ProtocolModel): Map<string, string> {
   );
   addValidators(
     "notification-validators",
-    told.map(({ params }) => params),
+    allNotifications.map(({ params }) => params),
   );
   addValidators(
     "event-validators",

@@ -110,8 +110,8 @@ class StreamConnection:
         self._end(AnswerLostError(f"The connection to {self._address} was lost ({code}{f': {reason}' if reason else ''})."))
 
     def socket_rejected(self, problem: str, response: Response | None) -> None:
-        refusal = None if response is None else error_of_body(read_rpc_message(bytes(response.body or b"")))
-        self._end(refusal or ConcordanceConnectionError(f"{self._address} cannot be reached: {problem}."))
+        rejection = None if response is None else error_of_body(read_rpc_message(bytes(response.body or b"")))
+        self._end(rejection or ConcordanceConnectionError(f"{self._address} cannot be reached: {problem}."))
 
     def _end(self, error: ConcordanceError | ConcordanceConnectionError) -> None:
         self.is_over = True

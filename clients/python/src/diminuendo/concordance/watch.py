@@ -181,9 +181,9 @@ class Watch:
                 ping_interval=PING_INTERVAL,
                 ping_timeout=PING_TIMEOUT,
             )
-        except InvalidStatus as refused:
-            error = error_of_body(read_rpc_message(bytes(refused.response.body or b"")))
-            raise error or refused from refused
+        except InvalidStatus as rejected:
+            error = error_of_body(read_rpc_message(bytes(rejected.response.body or b"")))
+            raise error or rejected from rejected
         try:
             await connection.send(call_text(1, "watch/subscribe", params))
             async with asyncio.timeout(self._options.timeout):
@@ -197,10 +197,10 @@ class Watch:
     def _begun(self, answer: Mapping[str, Any]) -> None:
         error = answer.get("error")
         if error is not None:
-            refusal = error_of_rpc(error)
-            if refusal.code == "COMPACTED":
-                raise CompactedError(refusal.message, refusal.data.get("compactedTo", 0), refusal.data.get("clusterId"))
-            raise refusal
+            rejection = error_of_rpc(error)
+            if rejection.code == "COMPACTED":
+                raise CompactedError(rejection.message, rejection.data.get("compactedTo", 0), rejection.data.get("clusterId"))
+            raise rejection
         revision: int = answer["result"]["revision"]
         self.cluster_id = answer["result"].get("clusterId")
         self._failures = 0

@@ -124,10 +124,10 @@ class ConfigCalls:
             if not call.answer.done():
                 call.answer.set_result(message.get("result"))
             return
-        refusal = error_of(error, call.method)
+        rejection = error_of(error, call.method)
         in_doubt = (error.get("data") or {}).get("outcomeUnknown") is True and call.retry_policy != "idempotent"
         unknown = call.is_uncertain or in_doubt
-        self._fail(call, ConfigOutcomeUnknownError(call.method, refusal) if unknown else refusal)
+        self._fail(call, ConfigOutcomeUnknownError(call.method, rejection) if unknown else rejection)
 
     def _send(self, sender: CallSender, call: _PendingCall) -> None:
         call.sent_at = time.monotonic()

@@ -147,9 +147,9 @@ class GatewayClient(GatewayMethods):
     ) -> asyncio.Future[Any]:
         """Sends a message as soon as possible. Prefer `request`."""
         if self.state == "closed":
-            refused: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
-            refused.set_exception(ClosedError("The client is closed. Call connect()."))
-            return refused
+            rejected: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
+            rejected.set_exception(ClosedError("The client is closed. Call connect()."))
+            return rejected
         return self._calls.add(type, fields, is_repeatable=is_repeatable, is_urgent=is_urgent, is_held=is_held, on_reply=on_reply)
 
     def send_waiting(self) -> None:

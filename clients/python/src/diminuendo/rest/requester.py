@@ -76,11 +76,11 @@ class RestRequester:
                 delay = backoff(attempt, self._limits, random.random())
                 if time.monotonic() + delay >= deadline:
                     raise RequestTimeoutError(f"{request.name} was not answered within {self._timeout:g} s.") from error
-            except RestError as refusal:
-                delay = max(refusal.retry_after or 0.0, backoff(attempt, self._limits, random.random()))
+            except RestError as rejection:
+                delay = max(rejection.retry_after or 0.0, backoff(attempt, self._limits, random.random()))
                 # The first attempt may still be in progress. Its response is available afterwards.
-                is_handled = is_uncertain and refusal.code == "CONFLICT"
-                is_deferred = is_passing(refusal) and (request.method in REPEATABLE or is_unprocessed(refusal))
+                is_handled = is_uncertain and rejection.code == "CONFLICT"
+                is_deferred = is_passing(rejection) and (request.method in REPEATABLE or is_unprocessed(rejection))
                 if not (is_deferred or is_handled) or time.monotonic() + delay >= deadline:
                     raise
             else:

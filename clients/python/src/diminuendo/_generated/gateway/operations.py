@@ -5956,7 +5956,7 @@ class TenantsOperations:
         tenant_id: TenantId,
         idempotency_key: Optional[str] = None,
     ) -> Versioned[Tenant]:
-        """Archives a tenant. It stops like a suspended one, but its clients are told not to retry. Fails with `CONFLICT` from the start of a
+        """Archives a tenant. It stops like a suspended one, but its clients are asked not to retry. Fails with `CONFLICT` from the start of a
         purge.
 
         `POST /api/v1/tenants/{tenantId}/archive`.

@@ -1258,7 +1258,7 @@ AutomationReport: TypeAlias = Literal[
     "always",
     "findings",
 ]
-"""Rule for telling the creator of an automation what the agent has answered, by the channels of their notification settings: never, always, or
+"""Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or
 unless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that
 somebody has to know.
 """
@@ -4649,7 +4649,7 @@ class ProblemDetails(TypedDict):
     """Problem details of an error (RFC 9457)."""
 
     type: str
-    """Always `about:blank`. Use `code` to tell errors apart."""
+    """Always `about:blank`. Use `code` to distinguish errors."""
     title: str
     """Name of the HTTP status, for example `Not Found`."""
     status: int
