@@ -14,7 +14,8 @@ import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 
 const COMMAND = fileURLToPath(new URL("../../clients/cli/diminuendo.js", import.meta.url));
-const MIB = 1024 * 1024;
+/** Well above the 16 MiB that a host holds while it has no gateway. */
+const FLOOD_BYTES = 28 * 1024 * 1024;
 
 /** Starts a gateway, and a turn of its test agent. */
 async function stage(text: string, prepare: (dataDir: string) => Promise<unknown> = async () => undefined) {
@@ -73,7 +74,7 @@ const writtenBy = (pid = 0) => Number(/^wchar: (\d+)/m.exec(readFileSync(`/proc/
 const residentMib = (pid = 0) => Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
 
 test("an agent that writes without end waits for the next gateway, and all of its text arrives", async () => {
-  const { gateway, client, hosts, agents, readTurn } = await stage(`flood ${40 * MIB}`);
+  const { gateway, client, hosts, agents, readTurn } = await stage(`flood ${FLOOD_BYTES}`);
   await client.next("text_delta");
   await gateway.kill();
   const [agent] = agents();
@@ -84,13 +85,13 @@ test("an agent that writes without end waits for the next gateway, and all of it
     return written === before;
   };
   await expect.poll(isWaiting, { timeout: 60_000, interval: 300 }).toBe(true);
-  expect(written).toBeLessThan(40 * MIB);
+  expect(written).toBeLessThan(FLOOD_BYTES);
   expect(residentMib(hosts()[0])).toBeLessThan(400);
   await gateway.restart();
   const { events, end } = await readTurn();
   expect(end.type).toBe("turn_complete");
   const lengths = events.flatMap((event) => (event.type === "text_delta" ? [event.text.length] : []));
-  expect(lengths.reduce((sum, length) => sum + length, 0)).toBe(40 * MIB);
+  expect(lengths.reduce((sum, length) => sum + length, 0)).toBe(FLOOD_BYTES);
 });
 
 test("a host that is suspended delays its turn, and does not keep the next gateway from starting", async () => {

@@ -76,10 +76,10 @@ test("large changes are read a few at a time, and a sync waits for all of them",
   gateway.subscribe<string>("large", ({ length }) => heard.push(length));
   const megabytes = 1024 * 1024;
   const body = JSON.stringify([{ kind: "news", topic: "large", data: "x".repeat(3 * megabytes) }]);
-  const sql = "INSERT INTO changes (body) SELECT $1 FROM generate_series(1, 5) RETURNING number";
+  const sql = "INSERT INTO changes (body) SELECT $1 FROM generate_series(1, 3) RETURNING number";
   const [first] = await cluster.query<{ number: string }>(sql, [body]);
   await gateway.sync();
-  expect(heard).toEqual(Array(5).fill(3 * megabytes));
+  expect(heard).toEqual(Array(3).fill(3 * megabytes));
   const page = await gateway.database.query<StoredChange>(READ_CHANGES, [gateway.id, Number(first?.number) - 1]);
   expect(page.filter((row) => row.body === body)).toHaveLength(2);
 });

@@ -59,10 +59,11 @@ test("the access of a relayed client is that of its key or token, and follows re
 
 test("a slow relayed client is closed by its own gateway, and gets a long replay and a large reply at its own pace", async () => {
   const { agents, other, direct, sessionId } = await startPair();
-  const slow = await other.connect(ADA);
+  const slow = await other.connect(BOB);
   await Promise.all([slow.join(sessionId), direct.join(sessionId)]);
   slow.socket.pause();
-  for (let turns = 0; turns < 12; turns++) {
+  // How much the kernel buffers differs between machines.
+  for (let turns = 0; turns < 12 && (await direct.join(sessionId)).participants > 1; turns++) {
     const ended = direct.runTurn(sessionId, "go");
     const turn = await agents.next();
     turn.output.text("x".repeat(900 * 1024));

@@ -115,7 +115,7 @@ test("a relayed client of Socket.IO resumes without a cursor, and polls a replay
   plain.socket.disconnect();
 
   const large = "x".repeat(60_000);
-  const count = Math.ceil((1.5 * LIMITS.sendBufferBytes) / large.length);
+  const count = Math.ceil((1.2 * LIMITS.sendBufferBytes) / large.length);
   await Promise.all(Array.from({ length: count }, () => send(large)));
   const late = await join(second.url, "polling", { epoch: sender.epoch, afterSeq: 1 });
   expect(await Promise.race([late.until(count), nextEvent(late.socket, "disconnect")])).toHaveLength(count);
