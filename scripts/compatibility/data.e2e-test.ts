@@ -1,8 +1,8 @@
 import { cp } from "node:fs/promises";
-import { onTestFinished, test } from "vitest";
+import { test } from "vitest";
+import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { expectData } from "./expect-data.ts";
-import { CHECKOUT, startGateway } from "./gateway.ts";
 import { RELEASED, releasesWith } from "./releases.ts";
 
 /*
@@ -12,7 +12,6 @@ import { RELEASED, releasesWith } from "./releases.ts";
 test.each(await releasesWith("expected.json"))("the data of %s opens whole, and its sessions continue", async (version) => {
   const dataDir = await temporaryFolder();
   await cp(new URL(`${version}/folder/`, RELEASED), dataDir, { recursive: true });
-  const gateway = await startGateway(CHECKOUT, dataDir);
-  onTestFinished(() => gateway.end("SIGKILL"));
+  const gateway = await GatewayProcess.start({ dataDir });
   await expectData(gateway.url, version);
 });

@@ -4,6 +4,7 @@ import { MESSAGES, type MessageType } from "../../generated/gateway/messages.ts"
 import type { JournalEntry } from "../../generated/gateway/types.ts";
 import { definition, GATEWAY, resolved } from "../../spec/test/gateway-model.ts";
 import { encodeCursor } from "../core/request/cursor.ts";
+import type { Answer } from "./endpoints/answer.ts";
 import {
   CONCURRENT,
   endpointsWith,
@@ -50,6 +51,7 @@ const tenantFor = shareTenants();
 
 const has = ({ parameters }: Endpoint, parameter: string) => parameters.some(({ name }) => name === parameter);
 const isCreating = ({ responses }: Endpoint) => responses.some(({ status }) => status === 201);
+const hasUuid = ({ parameters }: Endpoint) => parameters.some((one) => one.in === "path" && resolved(one.schema).format === "uuid");
 const hasEtag = ({ responses }: Endpoint) => responses.some(({ status, headers }) => status < 300 && headers.includes("etag"));
 /** GitHub holds these resources. */
 const isOfGithub = ({ resource }: Endpoint) => resource === "Github" || resource === "Checkouts";
@@ -58,6 +60,11 @@ const upper = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value).r
 const CONDITIONAL = endpointsWith("ifMatch");
 /** A drained gateway exits, so it answers no second request. */
 const WRITES = ENDPOINTS.filter(({ method, key }) => method !== "GET" && key !== "Gateways.drain");
+
+/** Checks the status and the request ID. `send` has checked the other headers and the body. */
+function expectSuccess(endpoint: Endpoint, answer: Answer | undefined, requestId: string): void {
+  expect([answer?.status, answer?.headers.get("x-request-id")], answer?.text).toEqual([endpoint.responses[0]?.status, requestId]);
+}
 
 test.each(ENDPOINTS.filter((endpoint) => endpoint.path.includes("{") && endpoint.authenticated && !endpoint.fixture.hasGlobalIds))(
   "$key answers 404 for an unknown ID, unless it creates the resource",
@@ -71,15 +78,18 @@ test.each(ENDPOINTS.filter((endpoint) => endpoint.path.includes("{") && endpoint
   },
 );
 
-test.each(ENDPOINTS.filter(({ parameters }) => parameters.some((one) => one.in === "path" && resolved(one.schema).format === "uuid")))(
-  "$key accepts IDs in upper case, and answers with them in lower case",
+test.each(ENDPOINTS.filter((endpoint) => !WRITES.includes(endpoint) || hasUuid(endpoint)))(
+  "$key answers with its status, its headers and a body of its type, also for IDs in upper case",
   async (endpoint) => {
     const tenant = await tenantFor(endpoint);
-    const request = await tenant.prepare(endpoint);
-    const path = upper(request.path);
+    const request = withHeaders(await tenant.prepare(endpoint), { "x-request-id": "mine-1" });
+    const path = hasUuid(endpoint) ? upper(request.path) : request.path;
     const answer = await tenant.send({ ...request, path });
-    expect(outcomeOf(answer)).toBe(endpoint.key === "Gateways.listMoves" ? outcomeOf(await tenant.send(request)) : "ok");
+    expectSuccess(endpoint, answer, "mine-1");
+    if (!hasUuid(endpoint)) return;
     for (const id of Object.values(request.path).join().match(UUID) ?? []) expect(answer.text).not.toContain(id.toUpperCase());
+    // The last test of this file sends the writes in lower case.
+    if (endpoint.method === "GET") expectSuccess(endpoint, await tenant.send(request), "mine-1");
   },
 );
 
@@ -193,15 +203,12 @@ test.each(endpointsWith("cursor"))("$key returns each item on exactly one page, 
   const maximum = resolved(endpoint.parameters.find(({ name }) => name === "limit")?.schema ?? {}).maximum ?? 0;
   // Work in the background may change a list between two readings.
   await expect
-    .poll(
-      async () => {
-        const all = await readAll(maximum);
-        expect(all.length).toBeGreaterThanOrEqual(grows ? 3 : 0);
-        expect(await readAll(Math.max(1, Math.floor(all.length / 3)))).toEqual(all);
-        return true;
-      },
-      { timeout: 15_000 },
-    )
+    .poll(async () => {
+      const all = await readAll(maximum);
+      expect(all.length).toBeGreaterThanOrEqual(grows ? 3 : 0);
+      expect(await readAll(Math.max(1, Math.floor(all.length / 3)))).toEqual(all);
+      return true;
+    })
     .toBe(true);
   for (const query of [{ cursor: "nonsense" }, { cursor: encodeCursor([-1, -1, -1]) }, { limit: "0" }, { limit: String(maximum + 1) }]) {
     expect(outcomeOf(await list(query)), JSON.stringify(query)).toBe("INVALID_MESSAGE");
@@ -235,6 +242,7 @@ test.each(WRITES)("$key takes effect and is recorded once, also beside rejected 
     const answers = await Promise.all(Array.from({ length: CONCURRENT }, () => tenant.send(keyed)));
     const handled = answers.filter((answer) => !answer.headers.has("idempotency-replayed") && outcomeOf(answer) !== "CONFLICT");
     expect(handled.map(outcomeOf)).toEqual(["ok"]);
+    expectSuccess(endpoint, handled[0], requestId);
     const replay = await tenant.send(keyed);
     expect([replay.status, replay.headers.get("idempotency-replayed")]).toEqual([handled[0]?.status, "true"]);
     // A stored answer has no secrets.
@@ -242,7 +250,7 @@ test.each(WRITES)("$key takes effect and is recorded once, also beside rejected 
     const other = endpoint.body === null ? { query: { other: "1" } } : { body: { ...request.body, other: 1 } };
     expect(outcomeOf(await tenant.send({ ...keyed, ...other }))).toBe("CONFLICT");
   } else {
-    expect(outcomeOf(await tenant.send(request))).toBe("ok");
+    expectSuccess(endpoint, await tenant.send(request), requestId);
   }
   const actor = `${endpoint.forOperators ? "operator" : "user"}:${tenant.userId}`;
   const keys = RECORDED_BY_KEY.includes(endpoint.key) ? Object.values(Object.values(request.body ?? {})[0] ?? {}) : [true];

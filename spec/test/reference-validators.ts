@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
-import { SPECS } from "./specs.ts";
+import { CONCORDANCE } from "./concordance-model.ts";
+import { GATEWAY } from "./gateway-model.ts";
 
 /*
  * Two validators to compare the generated ones of `specs.ts` with. All three come from the same TypeSpec: the generated ones and
@@ -21,13 +22,15 @@ const OPTIONS = {
   allowUnionTypes: true,
   validateFormats: false,
   allErrors: true,
+  // Most validators run a few times, so optimizing costs more than it saves.
+  code: { optimize: false },
 } as const;
 
 const fromModel = new Map(
-  SPECS.map(({ name, protocol }) => {
+  [GATEWAY, CONCORDANCE].map(({ name, $defs }) => {
     const ajv = new Ajv2020(OPTIONS);
     for (const keyword of ANNOTATIONS) ajv.addKeyword(keyword);
-    return [name, ajv.addSchema({ $id: "protocol.json", $defs: protocol.$defs })];
+    return [name, ajv.addSchema({ $id: "protocol.json", $defs })];
   }),
 );
 
@@ -36,19 +39,21 @@ export function modelValidator(type: string, protocol = "gateway"): ValidateFunc
   return compiled(fromModel.get(protocol), `protocol.json#/$defs/${type}`);
 }
 
-const fromOfficial = new Map(
-  Object.entries(OFFICIAL).map(([name, folder]) => {
-    const ajv = new Ajv2020(OPTIONS);
-    const url = new URL(folder, import.meta.url);
-    for (const file of readdirSync(url).filter((file) => file.endsWith(".json"))) {
-      ajv.addSchema(JSON.parse(readFileSync(new URL(file, url), "utf8")) as object);
-    }
-    return [name, ajv];
-  }),
-);
+/** Filled on first use, because most tests do not need these hundreds of files. */
+let fromOfficial: Map<string, Ajv2020> | undefined;
+
+function readOfficial(folder: string): Ajv2020 {
+  const ajv = new Ajv2020(OPTIONS);
+  const url = new URL(folder, import.meta.url);
+  for (const file of readdirSync(url).filter((file) => file.endsWith(".json"))) {
+    ajv.addSchema(JSON.parse(readFileSync(new URL(file, url), "utf8")) as object);
+  }
+  return ajv;
+}
 
 /** Compiles the schema that the official emitter has written for a type. */
 export function officialValidator(type: string, protocol = "gateway"): ValidateFunction {
+  fromOfficial ??= new Map(Object.entries(OFFICIAL).map(([name, folder]) => [name, readOfficial(folder)]));
   return compiled(fromOfficial.get(protocol), `${type}.json`);
 }
 

@@ -16,14 +16,6 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 const tenantFor = shareTenants();
 
-test.each(ENDPOINTS)("$key answers with its status, its headers, and a body of its type", async (endpoint) => {
-  const tenant = await tenantFor(endpoint);
-  const request = await tenant.prepare(endpoint);
-  const { status, headers, text } = await tenant.send({ ...request, headers: { ...request.headers, "x-request-id": "mine-1" } });
-  expect(status, text).toBe(endpoint.responses[0]?.status);
-  expect(headers.get("x-request-id")).toBe("mine-1");
-});
-
 test("every key of a fixture names an endpoint, a resource or a message, and is in one fixture only", () => {
   const known = [...ENDPOINTS.flatMap(({ key, resource }) => [key, resource]), ...GATEWAY.messages.map(({ type }) => type)];
   const keys = FIXTURES.flatMap(({ requests }) => Object.keys(requests));
