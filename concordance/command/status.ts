@@ -4,8 +4,8 @@ import { EXIT } from "./exit-codes.ts";
 import { type ClusterView, tableOf, viewOf } from "./status-view.ts";
 import { withClient } from "./with-client.ts";
 
-/** Timeout for the status of a node, in ms. */
-const ASK_MS = 1000;
+/** Timeout for the status of a node, in ms. A busy leader that misses it is reported as no leader. */
+const ASK_MS = 5000;
 
 export const status: Run = async (line, terminal) => {
   const { members, ...asked } = await withClient(line, (client) => client.status());

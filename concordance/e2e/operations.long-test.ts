@@ -1,6 +1,5 @@
 import { rm } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { until } from "../testing/cluster.ts";
 import { blocksOf, rowsOf, Walk } from "../testing/page-walk.ts";
 
 const PAGE = "concordance/operations.md";
@@ -9,13 +8,9 @@ const STATUS = "npm run concordance -- status";
 test("every remedy on the page works as written", async () => {
   const walk = await Walk.begin();
   const [three = "", ask = ""] = blocksOf("concordance/README.md", "Three nodes");
-  const hasVote = (node: string) =>
-    until(`${node} has a vote`, async () =>
-      rowsOf(await walk.shell(STATUS)).some((row) => row.includes(` ${node} `) && / yes .* 0 {2}/.test(row)),
-    );
   await walk.nodes(three);
   await walk.shell(ask.split("\n")[0] ?? "");
-  for (const node of ["n1", "n2", "n3"]) await hasVote(node);
+  await walk.voters("n1", "n2", "n3");
   await walk.shell(`npm run concordance -- set a k '"kept"'`);
 
   await walk.stop("n3", "SIGKILL");
@@ -24,13 +19,13 @@ test("every remedy on the page works as written", async () => {
   await expect(walk.nodes(add)).rejects.toThrow("Remove it first");
   expect(rowsOf(await walk.shell(remove))).toHaveLength(2);
   await walk.nodes(add);
-  await hasVote("n4");
+  await walk.voters("n4");
 
   const [correct = "", mistyped = ""] = blocksOf(PAGE, "Wrong address");
   await walk.nodes(correct.replace("--listen", "--advertise 127.0.0.1:4111 --listen"));
   expect(await walk.shell(STATUS)).toMatch(/^! {2}n5 .*unreachable .*joining/m);
   await walk.nodes(correct);
-  await hasVote("n5");
+  await walk.voters("n5");
   expect(await walk.shell(mistyped)).toMatch(/Members: n1, n2, n4$/m);
   await walk.stop("n5", "SIGTERM");
 
@@ -38,7 +33,7 @@ test("every remedy on the page works as written", async () => {
   const [moved = "", addresses = ""] = blocksOf(PAGE, "Moved cluster");
   await walk.nodes(moved);
   await walk.shell(addresses.split("\n")[0] ?? "");
-  for (const node of ["n1", "n2", "n4"]) await hasVote(node);
+  await walk.voters("n1", "n2", "n4");
   expect(rowsOf(await walk.shell(addresses)).map((row) => /:\d+/.exec(row)?.[0])).toEqual(
     [4201, 4202, 4203].map((port) => /:\d+/.exec(walk.here(`127.0.0.1:${port}`))?.[0]),
   );
@@ -46,6 +41,6 @@ test("every remedy on the page works as written", async () => {
   await walk.shell("npm run concordance -- remove n4");
   const [again = ""] = blocksOf(PAGE, "Removed node");
   await walk.shell(again);
-  await hasVote("n4");
+  await walk.voters("n4");
   expect(await walk.shell("npm run concordance -- get a k")).toContain('"kept"');
 });

@@ -5,8 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { SETTINGS } from "../config/flags.ts";
 import { readOptions } from "../config/options.ts";
-import { until } from "../testing/cluster.ts";
-import { blocksOf, rowsOf, Walk } from "../testing/page-walk.ts";
+import { blocksOf, Walk } from "../testing/page-walk.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const PAGE = "concordance/README.md";
@@ -34,11 +33,8 @@ test("the walk through a cluster works: start, upgrade, backup and restore", asy
   const walk = await Walk.begin();
   const [three = "", ask = ""] = blocks("Three nodes");
   await walk.nodes(three);
-  await until(
-    "all have a vote",
-    async () =>
-      rowsOf(await walk.shell(`${ask.split("\n")[0]}\nnpm run concordance -- status`)).filter((row) => / yes /.test(row)).length === 3,
-  );
+  await walk.shell(ask.split("\n")[0] ?? "");
+  await walk.voters("n1", "n2", "n3");
   expect(await walk.shell(ask)).toContain("tenant:acme/settings theme: version 1");
 
   for (const block of blocks("Command line")) await walk.shell(block);
@@ -55,7 +51,7 @@ test("the walk through a cluster works: start, upgrade, backup and restore", asy
   await walk.nodes(others);
   expect(await walk.shell(change)).toContain("n2 is now the leader.");
   await walk.nodes(last);
-  await until("none lags", async () => rowsOf(await walk.shell("npm run concordance -- status")).every((row) => / yes .* 0 {2}/.test(row)));
+  await walk.voters("n1", "n2", "n3");
 
   const [backup = "", restore = "", begin = ""] = blocks("Backup and restore");
   expect(await walk.shell(backup)).toContain(", verified\n");

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
 import { freePort } from "../../scripts/test/free-port.ts";
+import { until } from "./cluster.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -14,6 +15,8 @@ const PORTS = [4100, 4101, 4102, 4103, 4104, 4111, 4201, 4202, 4203];
 /** Matches a line that starts a node, which runs until it is stopped. */
 const STARTS = /^npm run concordance -- (?=.*--data-dir)(?!restore)/;
 const SCRIPT: string = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")).scripts.concordance;
+/** With the default timeouts, a busy machine causes elections, during which `status` fails. */
+const PATIENT = { ...process.env, CONCORDANCE_ELECTION_MS: "1000", CONCORDANCE_HEARTBEAT_MS: "100" };
 
 const run = promisify(execFile);
 
@@ -89,6 +92,14 @@ export class Walk {
     return stdout;
   }
 
+  /** Waits until `status` shows a leader, and that the nodes have a vote and no lag. */
+  async voters(...names: string[]): Promise<void> {
+    await until(`${names.join(", ")} can vote`, async () => {
+      const rows = rowsOf(await this.shell("npm run concordance -- status || true"));
+      return names.every((name) => rows.some((row) => row.includes(` ${name} `) && / yes .* 0 {2}/.test(row)));
+    });
+  }
+
   /** Stops a node by its name. */
   async stop(name: string, signal: NodeJS.Signals): Promise<void> {
     await this.#stop(this.folder(name), signal);
@@ -97,7 +108,7 @@ export class Walk {
   /** Uses a process group, like a terminal. */
   async #start(line: string, folder: string): Promise<void> {
     await this.#stop(folder, "SIGINT");
-    const child = spawn("sh", ["-c", line], { cwd: ROOT, detached: true, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn("sh", ["-c", line], { cwd: ROOT, env: PATIENT, detached: true, stdio: ["ignore", "pipe", "pipe"] });
     this.#running.set(folder, child);
     let errors = "";
     child.stderr.on("data", (data) => {
