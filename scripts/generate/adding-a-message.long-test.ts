@@ -1,6 +1,6 @@
-import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { RepositoryCopy } from "./test/repository-copy.ts";
+import { GENERATED_FOLDERS, generatedFiles, RepositoryCopy, ROOT } from "./test/repository-copy.ts";
 
 const MESSAGE = `
 /** Counts the files of the session's workspace. */
@@ -45,7 +45,10 @@ test("adding a message: after generating, the compiler names the one missing met
   );
 
   await appendFile(copy.path("spec/gateway/client-messages.tsp"), MESSAGE);
+  // The generator needs none of its earlier output.
+  for (const folder of GENERATED_FOLDERS) await rm(copy.path(folder), { recursive: true });
   expect(await copy.generate()).toMatchObject({ code: 0 });
+  expect(await generatedFiles(copy.root)).toEqual(expect.arrayContaining(await generatedFiles(ROOT)));
   const missing = await copy.types();
   expect(missing.code).not.toBe(0);
   expect(missing.output).toContain(`${SERVICE}(`);

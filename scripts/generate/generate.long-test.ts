@@ -1,8 +1,8 @@
-import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { manifestOf } from "./manifest.ts";
-import { GENERATED_FOLDERS, generatedFiles, RepositoryCopy, ROOT } from "./test/repository-copy.ts";
+import { generatedFiles, RepositoryCopy } from "./test/repository-copy.ts";
 
 /* Each run of the generator takes seconds, so a test changes as much at once as can be told apart. */
 
@@ -12,10 +12,9 @@ beforeAll(async () => {
 });
 afterAll(() => copy[Symbol.asyncDispose]());
 
-/** The generated files of a folder, by path. */
-async function contents(root: string): Promise<Map<string, string>> {
-  const paths = await generatedFiles(root);
-  return new Map(await Promise.all(paths.map(async (path): Promise<[string, string]> => [path, await readFile(join(root, path), "utf8")])));
+/** The generated files of the copy, by path. */
+async function contents(): Promise<Record<string, string>> {
+  return Object.fromEntries((await generatedFiles(copy.root)).map((path) => [path, readFileSync(copy.path(path), "latin1")]));
 }
 
 /** Changes a file of the copy, and returns a function that restores it. */
@@ -29,26 +28,18 @@ async function change(path: string, rewrite: (text: string) => string): Promise<
 
 /** Runs the check, which must fail and write nothing. Returns the differences that it reports. */
 async function reportedDifferences(): Promise<string[]> {
-  const before = await contents(copy.root);
+  const before = await contents();
   const { code, output } = await copy.generate("--check");
   expect(code).toBe(1);
   expect(output).toContain("\n\nThe generated files do not match the spec. Run: npm run generate\n");
-  expect(await contents(copy.root)).toEqual(before);
+  expect(await contents()).toEqual(before);
   return output.split("\n\n")[0]?.split("\n").sort() as string[];
 }
 
-test("generating in an empty folder elsewhere gives the files of this repository, and tests and readmes have no part in it", async () => {
+test("pages of the manual that are behind are reported; the location, tests and readmes change no generated file", async () => {
   for (const path of ["spec/protocol/README.md", "spec/protocol/test/compile.ts", "scripts/generate/test/repository-copy.ts"]) {
     await appendFile(copy.path(path), "\n");
   }
-  for (const folder of GENERATED_FOLDERS) await rm(copy.path(folder), { recursive: true });
-  expect(await copy.generate()).toMatchObject({ code: 0 });
-  const [here, there] = await Promise.all([contents(ROOT), contents(copy.root)]);
-  const different = [...new Set([...here.keys(), ...there.keys()])].filter((path) => here.get(path) !== there.get(path));
-  expect(different, "Run: npm run generate").toEqual([]);
-});
-
-test("pages of the manual that are behind their definitions are reported", async () => {
   const restore = [
     await change("server/core/config/variable-definitions.ts", (text) => text.replace('"8080"', '"8081"')),
     await change("docs/reference/commands.md", (text) => `${text}\nA remark.\n`),
@@ -85,15 +76,16 @@ test.each([
 });
 
 test.each([
-  ["breaks the language", (text: string) => `${text}\nmodel {`],
-  ["breaks a rule of the protocol", (text: string) => `${text}\n@message model Lost { type: "lost" }`],
-  ["has an endpoint without a permission", (text: string) => `${text}\n@route("/lost") @post op lost(): Deleted | Problem;`],
-])("a spec that %s generates nothing, and the author is told where", async (_, rewrite) => {
-  const before = await contents(copy.root);
-  const restore = await change("spec/gateway/members.tsp", rewrite);
+  ["breaks the language", ["model {"]],
+  ["breaks rules of the protocol", ['@message model Lost { type: "lost" }', '@route("/lost") @post op lost(): Deleted | Problem;']],
+])("a spec that %s generates nothing, and the author is told where", async (_, faults) => {
+  const path = "spec/gateway/members.tsp";
+  const before = await contents();
+  const lines = (await readFile(copy.path(path), "utf8")).split("\n");
+  const restore = await change(path, () => [...lines, ...faults].join("\n"));
   const { code, output } = await copy.generate();
   expect(code).not.toBe(0);
-  expect(output).toMatch(/members\.tsp:\d+:\d+ - error/);
-  expect(await contents(copy.root)).toEqual(before);
+  for (const index of faults.keys()) expect(output).toMatch(new RegExp(`members\\.tsp:${lines.length + index + 1}:\\d+ - error`));
+  expect(await contents()).toEqual(before);
   await restore();
 });

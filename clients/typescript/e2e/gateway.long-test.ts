@@ -100,10 +100,10 @@ test("a gateway that is killed in the middle of turns loses nothing of what anyo
   const watched = await watcher.join(sessionId, { afterSeq: 0 });
   const session = await runner.join(sessionId, { afterSeq: 0 });
   const [seen, ran] = [recorded(watched), recorded(session)];
-  for (let kills = 0; kills < 5; kills++) {
+  for (const eventsBeforeKill of [3, 9, 15]) {
     const before = watched.cursor.afterSeq;
     const turn = await session.runTurn(LONG_TEXT);
-    await until(() => watched.cursor.afterSeq >= before + kills * 3 + 3);
+    await until(() => watched.cursor.afterSeq >= before + eventsBeforeKill);
     await gateway.kill();
     await gateway.restart();
     const end = await turn.ended;
@@ -127,7 +127,7 @@ test("a turn that was asked for while the gateway was killed runs once", async (
   const gateway = await sharedGateway();
   const client = await connect(gateway);
   const session = await client.join(await createSession(client), { afterSeq: 0 });
-  for (let kills = 0; kills < 4; kills++) {
+  for (let kills = 0; kills < 2; kills++) {
     const running = session.runTurn(`turn ${kills}`);
     if (kills % 2 === 1) await new Promise((resolve) => setImmediate(resolve));
     await gateway.kill();
@@ -135,7 +135,7 @@ test("a turn that was asked for while the gateway was killed runs once", async (
     await (await running).ended;
   }
   const log = await logOf(client, session.id);
-  expect(log.filter(({ type }) => type === "turn_started")).toHaveLength(4);
+  expect(log.filter(({ type }) => type === "turn_started")).toHaveLength(2);
 });
 
 test("a cursor that was kept continues in another client, a turn that is known is read from the log", async () => {

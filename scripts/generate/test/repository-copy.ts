@@ -1,4 +1,5 @@
-import { cp, mkdtemp, readdir, rm, symlink } from "node:fs/promises";
+import { cpSync } from "node:fs";
+import { mkdtemp, readdir, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -29,9 +30,7 @@ export class RepositoryCopy implements AsyncDisposable {
   /** @param others further files and folders to copy */
   static async make(...others: string[]): Promise<RepositoryCopy> {
     const copy = new RepositoryCopy(await mkdtemp(join(tmpdir(), "generate-")));
-    for (const path of [...COPIED, ...others]) {
-      await cp(join(ROOT, path), copy.path(path), { recursive: true, filter: isNeeded });
-    }
+    for (const path of [...COPIED, ...others]) cpSync(join(ROOT, path), copy.path(path), { recursive: true, filter: isNeeded });
     await symlink(join(ROOT, "node_modules"), copy.path("node_modules"));
     return copy;
   }
@@ -45,9 +44,9 @@ export class RepositoryCopy implements AsyncDisposable {
     return this.run("scripts/generate/main.ts", ...options);
   }
 
-  /** Type-checks the copy. A second call checks only what has changed. */
+  /** Type-checks the copy. A second call checks only what has changed. Several threads would repeat each other's work. */
   types(): Promise<Outcome> {
-    return this.run("node_modules/typescript/bin/tsc", "--noEmit", "--incremental");
+    return this.run("node_modules/typescript/bin/tsc", "--noEmit", "--incremental", "--singleThreaded");
   }
 
   run(script: string, ...options: string[]): Promise<Outcome> {
@@ -84,5 +83,5 @@ function isNeeded(source: string): boolean {
   const path = relative(ROOT, source);
   const isUnneededExample =
     /^spec\/examples\/.*\.json$/.test(path) && !/^spec\/examples\/(concordance\/)?\w+\/valid-(full|minimal)\.json$/.test(path);
-  return !isUnneededExample && !/[.-]test\.ts$/.test(path) && !path.split("/").includes("node_modules");
+  return !isUnneededExample && !/[.-]test\.ts$|(^|\/)(node_modules|\.venv|compatibility\/released)$/.test(path);
 }
