@@ -59,7 +59,7 @@ let published: ReadonlyMap<string, ValidateFunction> | undefined;
 function publishedSchema(): ReadonlyMap<string, ValidateFunction> {
   if (published !== undefined) return published;
   const schema = JSON.parse(readFileSync(SCHEMA, "utf8")) as { $defs: Record<string, Definition> };
-  const ajv = new Ajv2020({ strict: false, validateFormats: false });
+  const ajv = new Ajv2020({ strict: false, validateFormats: false, code: { optimize: false } });
   ajv.addSchema({ $id: "acp", $defs: schema.$defs });
   published = new Map(
     Object.entries(schema.$defs).flatMap(([name, { "x-side": side, "x-method": method }]) => {

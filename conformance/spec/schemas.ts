@@ -10,7 +10,8 @@ export interface ShapeError {
 
 /** Validators for the types of a protocol, compiled on first use. */
 export class Schemas {
-  readonly #ajv = new Ajv2020({ strict: false, validateFormats: false, allErrors: true, verbose: true });
+  // Most validators run a few times, so optimizing them takes longer than it saves.
+  readonly #ajv = new Ajv2020({ strict: false, validateFormats: false, allErrors: true, verbose: true, code: { optimize: false } });
   readonly #compiled = new Map<string, ValidateFunction>();
 
   constructor({ $defs }: ProtocolModel) {

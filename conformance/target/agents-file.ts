@@ -9,10 +9,10 @@ const AGENT = fileURLToPath(
  * Returns the agent catalogue of a started gateway, in addition to its built-in agents: one agent that executes the commands in
  * its prompt, and some that fail in ways a prompt cannot ask for.
  */
-export function agentsFile(): Record<string, unknown> {
+export function agentsFile(script: string = AGENT): Record<string, unknown> {
   // What follows a restart of the server is a requirement for agents that end with it.
   const program = { runtime: "acp", outlivesGateway: false };
-  const scripted = { ...program, command: process.execPath, args: [AGENT] };
+  const scripted = { ...program, command: process.execPath, args: [script] };
   return {
     scripted: { ...scripted, title: "Executes the commands in its prompt" },
     lasting: { ...scripted, outlivesGateway: true, title: "Executes the commands in its prompt, and outlives the server" },
@@ -25,7 +25,7 @@ export function agentsFile(): Record<string, unknown> {
       title: "Starts, but never answers",
       startMs: 5000,
     },
-    "slow-start": { ...scripted, args: [AGENT, "--slow-start"], title: "Reports a download, then becomes ready" },
+    "slow-start": { ...scripted, args: [script, "--slow-start"], title: "Reports a download, then becomes ready" },
     costly: { runtime: "demo", script: "echo", title: "Costs credits", pricing: { reserve: "5", turn: "5" } },
   };
 }

@@ -14,6 +14,8 @@ import { TemporaryFolder } from "./temporary-folder.ts";
 export interface StartedOptions {
   gateway: readonly string[] | null;
   concordance: readonly string[] | null;
+  /** Another build of the test agent. */
+  agent?: string;
 }
 
 /** Number of checks that run in parallel, each in its own tenant. */
@@ -52,7 +54,7 @@ export class StartedTarget implements Target {
 
   static async start(options: StartedOptions): Promise<StartedTarget> {
     const folder = await TemporaryFolder.make("agents");
-    await writeFile(agentsIn(folder), JSON.stringify(agentsFile()));
+    await writeFile(agentsIn(folder), JSON.stringify(agentsFile(options.agent)));
     return new StartedTarget(options, await Issuer.start(), folder);
   }
 

@@ -6,7 +6,7 @@ import { applyExpectedFailures, type ExpectedFailure, type ReportedOutcome } fro
 import { runChecks } from "../../../conformance/runner/run-checks.ts";
 import { selectChecks } from "../../../conformance/runner/select-checks.ts";
 import type { Spec } from "../../../conformance/spec/spec.ts";
-import { OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
+import { OWN_AGENT, OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
 import { StartedTarget } from "../../../conformance/target/started-target.ts";
 import type { ServerRequirements, Target } from "../../../conformance/target/target.ts";
 import { toLasting } from "./lasting-clients.ts";
@@ -74,8 +74,8 @@ export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> 
 
 /** Returns a target whose configuration is in PostgreSQL, except for the checks that stop Concordance. @param lasting needs of lasting clients */
 async function startTarget(gateway: readonly string[], lasting: WeakSet<ServerRequirements>): Promise<Target> {
-  const usual = await StartedTarget.start({ gateway, concordance: null });
-  const withConcordance = await StartedTarget.start({ gateway, concordance: OWN_CONCORDANCE });
+  const usual = await StartedTarget.start({ gateway, concordance: null, agent: OWN_AGENT });
+  const withConcordance = await StartedTarget.start({ gateway, concordance: OWN_CONCORDANCE, agent: OWN_AGENT });
   return {
     parallel: usual.parallel,
     async servers(needs) {
