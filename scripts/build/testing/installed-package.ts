@@ -11,7 +11,8 @@ import Database from "better-sqlite3";
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const run = promisify(execFile);
 const SOURCES = ["*.json", "{clients,concordance,conformance,generated,packages,scripts/build,server,spec/examples}/**/*.*"];
-const NO_SOURCE = /(^|\/)(node_modules|dist|python)$/;
+/** Folders that are not built. Tests write to some of them, which must not cause another build. */
+const NO_SOURCE = /(^|\/)(node_modules|dist|python|documents)$/;
 const LOCKS = join(ROOT, "node_modules/.cache");
 const MAX_BUILD_MS = 280_000;
 
