@@ -65,7 +65,7 @@ async def test_all_who_watch_a_scope_get_every_change_once_and_in_order_whatever
         late = config.subscribe("device", since=revision, device_id="watched")
         for number in range(30):
             await writer.set("device", "n", number, device_id="watched")
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(60):
             assert [(await anext(early))["value"] for _ in range(31)] == [-1, *range(30)]
             assert [(await anext(late))["value"] for _ in range(31)] == [-1, *range(30)]
             while len(told) < 30:

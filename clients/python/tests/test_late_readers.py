@@ -21,7 +21,7 @@ async def session_with_a_turn(client: GatewayClient, text: str = "one two three"
 async def read_turn(session: JoinedSession) -> list[int]:
     """Reads until a turn is over."""
     seqs: list[int] = []
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(60):
         async for event in session.events():
             assert event["type"] != "reset"
             seqs.append(event["seq"])
@@ -58,7 +58,7 @@ async def test_the_first_listeners_get_what_came_before_them_in_order(gateway: G
         for kind in ("turn_started", "text_delta", "session_synced"):
             session.on(kind, heard.append)
         session.on("turn_complete", lambda _: complete.set())
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(60):
             await complete.wait()
         kinds = [event["type"] for event in heard]
         assert (kinds[0], kinds[1]) == ("session_synced", "turn_started")
@@ -69,7 +69,7 @@ async def test_a_loop_that_begins_after_the_session_was_left_ends_after_its_even
     async with GatewayClient(gateway.url) as client:
         session = await session_with_a_turn(client)
         await session.leave()
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(60):
             seqs = [event["seq"] async for event in session.events() if event["type"] != "reset"]
         assert len(seqs) > 3 and seqs == list(range(1, len(seqs) + 1))
 

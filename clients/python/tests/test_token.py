@@ -4,6 +4,7 @@ import asyncio
 import base64
 import json
 import time
+from types import SimpleNamespace
 
 import pytest
 
@@ -44,24 +45,29 @@ async def test_a_source_may_be_a_text_a_function_or_a_coroutine_function() -> No
     assert [await token_of(source) for source in (None, "a", lambda: "b", later)] == [None, "a", "b", "c"]
 
 
-async def test_a_token_is_renewed_before_it_expires_and_again_when_that_fails() -> None:
-    used: list[str] = []
+async def test_a_token_is_renewed_before_it_expires_and_again_when_that_fails(monkeypatch: pytest.MonkeyPatch) -> None:
+    now = 0.0
+    attempts: list[float] = []
     done = asyncio.Event()
 
-    async def authenticate(fresh: str) -> None:
-        used.append(fresh)
-        if len(used) == 1:
-            raise ConnectionError
-        done.set()
+    async def sleep(delay: float) -> None:
+        nonlocal now
+        now += delay
 
-    expires_at = time.time() + 0.6
-    renewal = TokenRenewal(lambda: token({"exp": time.time() + 3600}), authenticate)
-    renewal.start(token({"exp": expires_at}))
-    async with asyncio.timeout(5):
+    async def authenticate(fresh: str) -> None:
+        attempts.append(now)
+        if len(attempts) == 1:
+            raise ConnectionError
+        if expiry_of(fresh) is None:
+            done.set()
+
+    monkeypatch.setattr("diminuendo._token.time", SimpleNamespace(time=lambda: now))
+    monkeypatch.setattr("diminuendo._token.asyncio", SimpleNamespace(sleep=sleep, ensure_future=asyncio.ensure_future))
+    tokens = iter([token({"exp": 200}), token({"exp": 200}), token({})])
+    TokenRenewal(lambda: next(tokens), authenticate).start(token({"exp": 100}))
+    async with asyncio.timeout(60):
         await done.wait()
-    renewal.stop()
-    assert time.time() < expires_at
-    assert len(used) == 2
+    assert attempts == [70, 85, 170]
 
 
 async def test_a_token_that_cannot_be_got_anew_is_not_renewed() -> None:

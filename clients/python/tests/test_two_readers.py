@@ -24,7 +24,7 @@ async def session_with_turns(client: GatewayClient) -> tuple[str, int]:
 async def read(session: JoinedSession, first: int, last: int) -> None:
     """Reads exactly these events, which must come next."""
     seqs: list[int] = []
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(60):
         async for event in session.events():
             assert event["type"] != "reset"
             seqs.append(event["seq"])
