@@ -7,11 +7,9 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { Parser } from "@asyncapi/parser";
 import { Ajv } from "ajv";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
-// The parser takes seconds for a document of this size.
-vi.setConfig({ testTimeout: 120_000 });
-
+const parser = new Parser();
 const TEXT = readFileSync(new URL("../../generated/asyncapi/gateway-ws.json", import.meta.url), "utf8");
 
 interface Message {
@@ -28,7 +26,7 @@ const DOCUMENT = JSON.parse(TEXT) as Document;
 
 /** Returns all diagnostics of the official parser: errors, warnings and hints. */
 async function said(text: string): Promise<string[]> {
-  const { diagnostics } = await new Parser().parse(text);
+  const { diagnostics } = await parser.parse(text);
   return diagnostics.map(({ code, message, path }) => `${code} at ${path.join("/")}: ${message}`);
 }
 

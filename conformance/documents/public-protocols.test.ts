@@ -18,6 +18,7 @@ const compiler = join(ROOT, "node_modules/@typespec/compiler/cmd/tsp.js");
 const output = `@diminuendo/typespec-protocol.emitter-output-dir=${folder}`;
 await promisify(execFile)(process.execPath, [compiler, "compile", join(ROOT, "spec/protocol/examples"), "--option", output]);
 
+const parser = new Parser();
 const asyncApis = await readdir(join(folder, "asyncapi"));
 const openRpcs = await readdir(join(folder, "openrpc"));
 
@@ -26,7 +27,7 @@ test("each protocol has a document", () => {
 });
 
 test.each(asyncApis)("the AsyncAPI parser has nothing to say of %s", async (file) => {
-  const { diagnostics } = await new Parser().parse(await readFile(join(folder, "asyncapi", file), "utf8"));
+  const { diagnostics } = await parser.parse(await readFile(join(folder, "asyncapi", file), "utf8"));
   expect(diagnostics).toEqual([]);
 });
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
-import { GENERATED, HERE } from "./commands.ts";
+import { GENERATED, HERE, QUICK_AJV } from "./commands.ts";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 /** Full key of a node in development mode. */
@@ -16,7 +16,7 @@ export const KEY = "dev";
 export async function startGateway(): Promise<{ gateway: string; concordance: string }> {
   const concordance = await startNode("n1", ["--bootstrap"]);
   const env = { PORT: "0", DATA_DIR: await temporaryFolder(), LOG_LEVEL: "error", CONCORDANCE_URL: concordance };
-  const gateway = await started([join(ROOT, "server/main.ts")], env, /listens on (http:\/\/[^\s"]+)/);
+  const gateway = await started([join(ROOT, "server/test/fixtures/serve-with-parent.js")], env, /listens on (http:\/\/[^\s"]+)/);
   return { gateway, concordance };
 }
 
@@ -36,7 +36,7 @@ export async function startPrism(document: string, upstream: string, onEnd: OnEn
   const port = String(await freePort());
   const script = join(HERE, "node_modules/@stoplight/prism-cli/dist/index.js");
   const args = ["proxy", join(GENERATED, "openapi", document), upstream, "--errors", "--host", "127.0.0.1", "--port", port];
-  await started([script, ...args], { NO_COLOR: "1" }, /(Prism is listening)/, onEnd);
+  await started([...QUICK_AJV, script, ...args], { NO_COLOR: "1" }, /(Prism is listening)/, onEnd);
   return `http://127.0.0.1:${port}`;
 }
 
@@ -52,7 +52,6 @@ async function started(
 ): Promise<string> {
   const child = spawn(process.execPath, [...args], {
     env: { PATH: process.env["PATH"], HOME: process.env["HOME"], ...env },
-    stdio: ["ignore", "pipe", "pipe"],
   });
   onEnd(() => ended(child));
   return new Promise((resolve, reject) => {
@@ -60,12 +59,18 @@ async function started(
     const read = (chunk: Buffer) => {
       output += chunk;
       const address = listens.exec(output)?.[1];
-      if (address !== undefined) resolve(address);
+      if (address === undefined) return;
+      // The streams keep flowing, so that the pipes do not fill up.
+      child.stdout.off("data", read);
+      child.stderr.off("data", read);
+      resolve(address);
     };
     child.stdout.on("data", read);
     child.stderr.on("data", read);
     child.once("error", reject);
-    child.once("exit", (code, signal) => reject(new Error(`${args[0]} exited (${code ?? signal}) before it was listening:\n${output}`)));
+    child.once("exit", (code, signal) =>
+      reject(new Error(`${args.join(" ")} exited (${code ?? signal}) before it was listening:\n${output}`)),
+    );
   });
 }
 
