@@ -105,16 +105,23 @@ test("the search finds messages, fields and close codes, and keeps the query for
 
 test("/docs/rest shows every endpoint, loads nothing from elsewhere, and complains of nothing", async () => {
   const gateway = await sharedGateway();
-  const page = await (await useBrowser()).newPage();
+  const page = await (await useBrowser()).newPage({ reducedMotion: "reduce" });
+  // The page is one large script, which a busy machine runs slowly.
+  page.setDefaultTimeout(100_000);
   const { requested, complaints } = watched(page);
   await page.goto(`${gateway.url}/docs`);
   await page.getByRole("link", { name: "Try REST" }).click();
-  // The page is one large script, which a busy machine runs slowly.
-  await page.getByRole("heading", { name: "Diminuendo gateway" }).waitFor({ timeout: 100_000 });
-  // The page renders only what is in view, so scroll through it.
+  await page.getByRole("heading", { name: "Diminuendo gateway" }).waitFor();
+  // The page renders only what is in view. The start of each group lists its endpoints, so jump from one to the next.
   const missing = new Set(ROUTES.map(({ path }) => path.replaceAll(/:(\w+)/g, "{$1}")));
-  while (missing.size > 0) {
-    await page.mouse.wheel(0, 400);
+  for (let step = 0; missing.size > 0; step++) {
+    expect(step, `not shown: ${[...missing].join(", ")}`).toBeLessThan(200);
+    await page.waitForFunction((index) => {
+      const groups = [...document.querySelectorAll("[id*='/tag/']")].filter(({ id }) => /\/tag\/[^/]+$/.test(id));
+      const group = groups[index % groups.length];
+      group?.scrollIntoView();
+      return Boolean(group?.textContent?.trim());
+    }, step);
     const text = (await page.locator("body").innerText()).replaceAll("\u200b", "");
     for (const path of missing) if (text.includes(path)) missing.delete(path);
   }

@@ -6,8 +6,16 @@ import { onTestFinished } from "vitest";
 /** Names of the browser's executable in different distributions. */
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 
-/** Pages that Chromium loads for the address bar of each window, and a renderer in reserve. They take longer than a page of the console. */
+/** Work that Chromium does for each window or navigation, such as loading its toolbar. It takes longer than a page of the console. */
 const UNUSED_FEATURES = [
+  "AutofillServerCommunication",
+  "GlobalMediaControls",
+  "InitialWebUI",
+  "OptimizationGuideModelExecution",
+  "RenderDocument",
+  "SegmentationPlatform",
+  "Translate",
+  "WebUIReloadButton",
   "WebUIOmniboxPopup",
   "WebUIOmniboxAimPopup",
   "WebUIOmniboxFullPopup",
@@ -30,8 +38,15 @@ const DISTURBING_FEATURES = [
   "AimEnabled",
   "PreconnectToSearch",
 ];
-/** An emulated GPU is slower than none. */
-const FLAGS = ["--disable-gpu", `--disable-features=${[...UNUSED_FEATURES, ...DISTURBING_FEATURES].join(",")}`];
+const FLAGS = [
+  // An emulated GPU is slower than none.
+  "--disable-gpu",
+  // Nobody sees the animations of the window. Pages have their own setting, `reducedMotion`.
+  "--force-prefers-reduced-motion",
+  "--animation-duration-scale=0",
+  "--wm-window-animations-disabled",
+  `--disable-features=${[...UNUSED_FEATURES, ...DISTURBING_FEATURES].join(",")}`,
+];
 
 let shared: Browser | undefined;
 

@@ -21,7 +21,7 @@ async function openAs({ url, cookies }: Person, path: string): Promise<ConsolePa
     cookies: [...cookies].map(([name, value]) => ({ name, value, ...attributes })),
     origins: [{ origin: url, localStorage: [{ name: "tenant", value: "main" }] }],
   };
-  return openConsole(await useBrowser(), url + path, { storageState, reducedMotion: "reduce" });
+  return openConsole(await useBrowser(), url + path, { storageState });
 }
 
 /** Expects that a page fits on a phone, and that axe finds nothing in both themes. */

@@ -1,5 +1,8 @@
-import axe from "axe-core";
+import { readFileSync } from "node:fs";
+import type axe from "axe-core";
 import type { Page } from "playwright-core";
+
+const AXE_SOURCE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 
 /** Returns what axe finds on a page, once nothing appears or moves any more: what is half transparent has too little contrast. */
 export async function findings(page: Page, options: axe.RunOptions = {}): Promise<string[]> {
@@ -7,12 +10,13 @@ export async function findings(page: Page, options: axe.RunOptions = {}): Promis
     const ending = document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY);
     await Promise.allSettled(ending.map(({ finished }) => finished));
   });
-  if (await page.evaluate(() => !("axe" in globalThis))) await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(
-    (options) => (globalThis as unknown as { axe: typeof axe }).axe.run(document, { ...options, resultTypes: ["violations"] }),
-    options,
-  );
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 200)).join(" | ")}`);
+  if (await page.evaluate(() => !("axe" in globalThis))) await page.evaluate(AXE_SOURCE);
+  // Only texts leave the page: transferring the whole result takes as long as the scan.
+  return page.evaluate(async (options) => {
+    const scope = globalThis as unknown as { axe: typeof axe };
+    const { violations } = await scope.axe.run(document, { ...options, resultTypes: ["violations"] });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 200)).join(" | ")}`);
+  }, options);
 }
 
 /** Returns what axe finds in the light and the dark theme, which differ in their colours only. Leaves the page dark. */

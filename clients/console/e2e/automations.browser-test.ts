@@ -15,7 +15,7 @@ async function inspect(page: Page): Promise<void> {
 
 async function open(path: string) {
   const { url } = await useGateway();
-  return openConsole(await useBrowser(), `${url}/${path}`, { reducedMotion: "reduce", timezoneId: "Europe/Vienna" });
+  return openConsole(await useBrowser(), `${url}/${path}`, { timezoneId: "Europe/Vienna" });
 }
 
 test("a workflow is made from an example, runs, and continues when a person approves it", async () => {

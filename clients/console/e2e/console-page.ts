@@ -12,9 +12,9 @@ export interface ConsolePage {
   readonly complaints: string[];
 }
 
-/** Opens a page of the console in its own browser profile. */
+/** Opens a page of the console in its own browser profile, by default without animations: a spinner takes a third of a core. */
 export async function openConsole(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<ConsolePage> {
-  const context = await browser.newContext({ viewport: DESK, ...options });
+  const context = await browser.newContext({ viewport: DESK, reducedMotion: "reduce", ...options });
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   const complaints: string[] = [];

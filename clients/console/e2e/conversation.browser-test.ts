@@ -34,7 +34,7 @@ test("two people change the queue of a session, and both see it at once", async 
   const browser = await useBrowser();
   const ada = await openConsole(browser, gateway.url);
   await startTask(ada.page, "/hello Ada");
-  const eve = await openConsole(browser, ada.page.url());
+  const eve = await openConsole(browser, ada.page.url(), { reducedMotion: "no-preference" });
   await sendNext(ada.page, "/plan one");
   await sendNext(ada.page, "/plan two");
   const queue = eve.page.getByRole("list", { name: "Next tasks" });
@@ -56,7 +56,7 @@ test("two people change the queue of a session, and both see it at once", async 
   expect(await queue.innerText()).toMatch(/^Next\s+\/plan three$/);
   // On a busy machine, no frame is drawn between the click and the first keys.
   await ada.page.clock.install();
-  await ada.page.clock.pauseAt(Date.now() + 1000);
+  await ada.page.clock.pauseAt(Date.now() + 5000);
   for (const [name, key] of [
     ["Never", "Escape"],
     ["Greeting", "Enter"],
@@ -105,7 +105,7 @@ test("an image stays with its draft and its prompt, also when the turn is run ag
   await field.fill("What is this?");
   await field.press("Enter");
   await page.getByRole("alert").waitFor();
-  expect(await field.inputValue()).toBe("What is this?");
+  await expect.poll(() => field.inputValue()).toBe("What is this?");
   await expect.poll(() => idsOf(gateway, "sessions")).toEqual([]);
   await remove.click();
   await attachImage();

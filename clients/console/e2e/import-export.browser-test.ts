@@ -9,7 +9,7 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("a person checks a file, imports it, and downloads an archive with its session", async () => {
   const gateway = await useGateway();
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/export`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/export`);
   const buffer = Buffer.from(JSON.stringify([CLAUDE, "other"]));
   await page.locator("input[type=file]").setInputFiles({ name: "conversations.json", mimeType: "application/json", buffer });
   await page.getByText("Would import 1 session.").waitFor();

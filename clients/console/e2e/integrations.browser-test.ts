@@ -8,7 +8,7 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 test("an owner connects Slack, sees the account, and disconnects it", async () => {
   const slack = await MockSlack.start();
   const gateway = await startTestGateway({ config: { integrationNetworks: ["127.0.0.1"] } });
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/integrations`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/integrations`);
   await page.getByRole("button", { name: "Connect Slack" }).click();
   const dialog = page.getByRole("dialog", { name: "Connect Slack" });
   await dialog.getByLabel("App-level token").fill("xapp-1");

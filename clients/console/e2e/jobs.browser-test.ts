@@ -7,7 +7,9 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("the page shows what runs and what has failed, and runs it again", async () => {
   const gateway = await GatewayProcess.start();
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/jobs`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), "about:blank");
+  await page.clock.install();
+  await page.goto(`${gateway.url}/settings/jobs`);
   await page.getByText("There are no jobs.").waitFor();
   const store = (type: string, columns: Parameters<typeof changeJob>[3]) => {
     const id = storeJob(gateway.dataDir, "dev", { type, userId: "jonas" });
@@ -19,6 +21,7 @@ test("the page shows what runs and what has failed, and runs it again", async ()
   store("webhook.deliver", { state: "done", attempt: 1, progress: 1, ...ended });
   store("automation.run", { attempt: 0 });
   // The page notices by itself.
+  await page.clock.fastForward(10_000);
   await page.getByText("Copying sessions").waitFor();
   expect(await page.getByRole("progressbar", { name: "Progress of Tenant: export" }).getAttribute("value")).toBe("0.4");
   expect(await findingsInBothThemes(page)).toEqual([]);

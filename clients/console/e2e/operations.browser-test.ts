@@ -3,10 +3,14 @@ import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
 
+const SAMPLE_INTERVAL_MS = 5000;
+
 test("behind a proxy that blocks the metrics, the page says so and still shows the dependencies", async () => {
   const gateway = await GatewayProcess.start();
   const browser = await useBrowser();
-  const { page } = await openConsole(browser, gateway.url);
+  const { page } = await openConsole(browser, "about:blank");
+  await page.clock.install();
+  await page.goto(gateway.url);
   let answer = { status: 403, body: "Forbidden" };
   await page.route("**/metrics", (route) => route.fulfill(answer));
   await page.getByRole("link", { name: "Operations" }).first().click();
@@ -14,8 +18,10 @@ test("behind a proxy that blocks the metrics, the page says so and still shows t
   await page.getByText("The gateway is ready").waitFor();
   expect(await page.locator(".chart").count()).toBe(0);
   answer = { status: 200, body: "<!doctype html><title>Sign in</title>" };
+  await page.clock.fastForward(SAMPLE_INTERVAL_MS);
   await page.getByText("(HTTP 200)").waitFor();
   await page.unroute("**/metrics");
+  await page.clock.fastForward(SAMPLE_INTERVAL_MS);
   await page.locator(".chart").nth(3).waitFor();
   await page.getByRole("link", { name: "Documentation" }).click();
   await page.getByRole("heading", { name: /metrics/ }).waitFor();

@@ -52,7 +52,7 @@ test("questions, the queue and everything that opens over a page are accessible 
   await client.runTurn({ sessionId: session.id, text: "/plan one", whenBusy: "queue" });
   client.close();
   const browser = await useBrowser();
-  const { page, complaints } = await openConsole(browser, `${url}/s/${session.id}`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(browser, `${url}/s/${session.id}`);
   const question = page.getByRole("region", { name: "Whom should the program greet?" });
   for (const [part, open] of OPENED) {
     await question.waitFor();

@@ -15,7 +15,7 @@ async function open() {
     expect((await gateway.request(method, `/api/v1${path}`, { body })).ok).toBe(true);
   await api("PUT", "/integrations/github", { token: GITHUB_TOKEN, url: github.apiUrl });
   await api("POST", "/github/repositories/acme/website/issues", { title: "The login fails", body: "Once a day." });
-  return { github, gateway, ...(await openConsole(await useBrowser(), gateway.url, { reducedMotion: "reduce" })) };
+  return { github, gateway, ...(await openConsole(await useBrowser(), gateway.url)) };
 }
 
 test("a person begins a session with an issue of a repository, and creates a pull request from it", async () => {

@@ -8,7 +8,7 @@ test("a member creates a room with an agent, talks in it, changes it and deletes
   const gateway = await useGateway();
   await (await gateway.connect()).ask({ type: "manage_members", action: "add", userId: "bob", role: "member" });
   const stored = async () => (await gateway.request("GET", "/api/v1/rooms/help-desk")).json();
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/rooms`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/rooms`);
   await page.getByText("There are no rooms yet.").waitFor();
   await page.getByRole("link", { name: "New room" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Help desk");

@@ -12,7 +12,7 @@ test("one key finds an old message and opens its turn; the page of all results f
   for (let turn = 0; turn < 24; turn++) {
     await client.runTurn(sessionId, turn === 2 ? "Why does <b>createReadStream</b> hang on the upload?" : `Step ${turn} of the upload`);
   }
-  const { page, complaints } = await openConsole(await useBrowser(), gateway.url, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), gateway.url);
   await page.getByRole("link", { name: "Release notes" }).first().waitFor();
   await page.keyboard.press("Control+k");
   const field = page.getByRole("dialog").getByRole("combobox");

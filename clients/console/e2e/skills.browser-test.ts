@@ -15,7 +15,7 @@ test("a skill is uploaded as a folder, read, and switched on for the tenant and 
   await writeFile(join(folder, "SKILL.md"), TEXT);
   await writeFile(join(folder, "scripts", "read.sh"), "#!/bin/sh\n");
   const gateway = await useGateway();
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/skills`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/skills`);
   await page.getByText("There are no skills yet.").waitFor();
   await page.getByLabel("Upload a folder").and(page.locator("input")).setInputFiles(folder);
   await page.getByRole("switch", { name: "Use pdf" }).check();

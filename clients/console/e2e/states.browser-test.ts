@@ -7,7 +7,7 @@ import { openConsole, waitUntilRead } from "./console-page.ts";
 
 test("a page shows its frame at once, grey lines while the gateway does not answer, and then tasks to try", async () => {
   const gateway = await useGateway();
-  const { page } = await openConsole(await useBrowser(), gateway.url);
+  const { page } = await openConsole(await useBrowser(), gateway.url, { reducedMotion: "no-preference" });
   const silent: WebSocketRoute[] = [];
   let isSilent = true;
   await page.routeWebSocket(/\/ws$/, (socket) => {

@@ -6,7 +6,7 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("an operator adds a tenant and a flag, purges the tenant, and resumes their own", async () => {
   const gateway = await startTestGateway();
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/webhooks`);
   const dialog = page.getByRole("dialog");
   const press = (name: string) => dialog.getByRole("button", { name, exact: true }).click();
   const act = async (row: string, name: string) => {

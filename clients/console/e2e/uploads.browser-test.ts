@@ -8,7 +8,7 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("an owner uploads files with progress, downloads and links one, deletes and restores it, and sets the quota", async () => {
   const gateway = await useGateway();
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/files`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/files`);
   await page.getByText("There are no files yet.").waitFor();
   const large = { name: "recording.bin", mimeType: "application/octet-stream", buffer: randomBytes(2 * 1024 * 1024) };
   const marked = { name: `<b>${"long".repeat(30)}.txt`, mimeType: "text/plain", buffer: Buffer.from("notes") };

@@ -8,7 +8,7 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 test("an owner adds a webhook, copies its secret, tests it, and sends a failed request again", async () => {
   const endpoint = await Endpoint.start();
   const gateway = await startTestGateway({ config: { webhookNetworks: ["127.0.0.1"] } });
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/webhooks`, { reducedMotion: "reduce" });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/webhooks`);
   await page.getByRole("button", { name: "Add a webhook" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("URL").fill(endpoint.url);
