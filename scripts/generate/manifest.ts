@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 
 /** Examples that appear in generated documents. */
-const SHOWN = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
+export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
 
 /** Files that do not affect the output: tests, documentation and build output. */
 const IRRELEVANT = /[.-]test\.|\/test\/|\.md$|^spec\/protocol\/(dist|node_modules)\//;
@@ -12,7 +12,7 @@ const IRRELEVANT = /[.-]test\.|\/test\/|\.md$|^spec\/protocol\/(dist|node_module
 export async function manifestOf(root: string, generated: ReadonlyMap<string, string>): Promise<Record<string, unknown>> {
   return {
     generatedBy: "npm run generate",
-    spec: await hashOf(root, ["spec"], (path) => /\.tsp$|^spec\/gateway\/.+\.js$/.test(path) || SHOWN.test(path)),
+    spec: await hashOf(root, ["spec"], (path) => /\.tsp$|^spec\/gateway\/.+\.js$/.test(path) || SHOWN_EXAMPLES.test(path)),
     generator: await hashOf(root, ["scripts/generate", "spec/protocol"], (path) => /\.(js|ts|css)$/.test(path)),
     console: await hashOf(root, ["clients/console"], (path) => !/\/(node_modules|e2e)\//.test(path)),
     files: Object.fromEntries([...generated].map(([path, content]): [string, string] => [path, sha256(content)]).sort()),

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Outcome, run } from "../../../spec/protocol/test/run.ts";
+import { SHOWN_EXAMPLES } from "../manifest.ts";
 
 /** Folder of the repository. */
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
@@ -81,7 +82,6 @@ export async function generatedFiles(root: string): Promise<string[]> {
 
 function isNeeded(source: string): boolean {
   const path = relative(ROOT, source);
-  const isUnneededExample =
-    /^spec\/examples\/.*\.json$/.test(path) && !/^spec\/examples\/(concordance\/)?\w+\/valid-(full|minimal)\.json$/.test(path);
+  const isUnneededExample = /^spec\/examples\/.*\.json$/.test(path) && !SHOWN_EXAMPLES.test(path);
   return !isUnneededExample && !/[.-]test\.ts$|(^|\/)(node_modules|\.venv|compatibility\/released)$/.test(path);
 }
