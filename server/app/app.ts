@@ -108,11 +108,15 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       parts.directory.recovery.close();
       core.cluster?.adoption.stop();
       transports.announceShutdown(reason);
+      const ending = async () => (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);
+      // A queued turn that started from now on would fail, instead of waiting for the next gateway.
+      void ending().then((sessions) => {
+        for (const session of sessions) session.drain();
+      });
       if (core.cluster !== null) await unlessFenced(core.cluster.resumed);
       await Promise.all([jobs.journalReaders.close(), jobs.runner.close(), tenants.purges.close()]);
       await Promise.all(all.map((module) => module.stop?.()));
-      const ending = (await parts.directory.all()).filter((session) => !isHandedOver || !session.outlivesGateway);
-      await unlessFenced(Promise.all(ending.map((session) => session.close("shutdown"))));
+      await unlessFenced(Promise.all((await ending()).map((session) => session.close("shutdown"))));
       if (isHandedOver) parts.hosts.leave();
       await unlessFenced(parts.eventLog.flush());
       if (!isHandedOver) parts.hosts.close();

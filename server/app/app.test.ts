@@ -1,0 +1,33 @@
+import { expect, onTestFinished, test } from "vitest";
+import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
+import { JobRunner } from "../core/jobs/job-runner.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+
+test("a queued turn waits for the next gateway if the turn before it ends while the shutdown waits for jobs", async () => {
+  const agents = new ScriptedAgents();
+  const first = await startTestGateway({ catalogue: agents.catalogue });
+  const client = await first.connect();
+  const sessionId = await client.createSession("scripted");
+  await client.join(sessionId);
+  await client.request({ type: "run_turn", sessionId, text: "First" }, "ack");
+  const running = await agents.next();
+  const { turnId } = await client.request({ type: "run_turn", sessionId, text: "Second", whenBusy: "queue" }, "ack");
+  const { close } = JobRunner.prototype;
+  onTestFinished(() => {
+    JobRunner.prototype.close = close;
+  });
+  JobRunner.prototype.close = async function () {
+    JobRunner.prototype.close = close;
+    running.complete();
+    await client.next("turn_complete");
+    await close.call(this);
+  };
+  await first.close();
+  expect(client.heard.filter(({ type }) => type === "turn_started")).toHaveLength(1);
+
+  const second = await startTestGateway({ catalogue: agents.catalogue, dataDir: first.dataDir });
+  const again = await second.connect();
+  await again.join(sessionId, { afterSeq: 0 });
+  (await agents.next()).complete();
+  expect(await again.turnEnd(turnId ?? "")).toMatchObject({ type: "turn_complete" });
+});
