@@ -13,6 +13,8 @@ const NODE_COMPILE_CACHE = process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "
 // Workers inherit it. Set `TMPDIR` to test on a disk.
 process.env["TMPDIR"] ??= memoryFolder() ?? tmpdir();
 
+/** `JITTER=1` provokes races. */
+const JITTER = process.env["JITTER"] === "1" ? [`--import=${new URL("scripts/test/jitter.js", import.meta.url)}`] : [];
 const WORKERS = 2;
 const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages,examples}";
 /** `conformance/documents` is a package with its own tools and configuration. */
@@ -85,6 +87,7 @@ const PROJECTS: Options[] = [
 export default defineConfig({
   test: {
     pool: "forks",
+    execArgv: JITTER,
     globalSetup: ["scripts/test/run-folder.ts"],
     maxWorkers: WORKERS,
     // Tests wait for events, so these limits only end a test that hangs.
