@@ -9,10 +9,18 @@ test("a hidden page notifies of a request, and a tap on the notification opens i
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await page.getByRole("switch", { name: "Notify me when an agent needs me" }).check();
+  // The page stays in its first second, before it loads what it needs later.
+  await page.addInitScript(() => {
+    const start = setTimeout;
+    Object.assign(globalThis, { setTimeout: (run: () => void, ms = 0) => (ms < 1000 ? start(run, ms) : 0) });
+  });
+  await page.reload();
+  await page.getByRole("switch", { name: "Notify me when an agent needs me", checked: true }).waitFor();
   await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
   const client = new DiminuendoClient({ url: gateway.url });
   await client.connect();
   const { session } = await client.createSession({ agentType: "coding-agent", name: "Greet Ada" });
+  await page.getByRole("link", { name: "Greet Ada" }).waitFor();
   const started = page.context().waitForEvent("serviceworker");
   await client.runTurn({ sessionId: session.id, text: "/hello Ada" });
   const worker = await started;

@@ -6,9 +6,10 @@ import { client, identity } from "./gateway/client.ts";
 import { enter } from "./gateway/enter.ts";
 import { followInbox } from "./gateway/inbox.ts";
 import { loadGithub } from "./gateway/repositories.ts";
-import { watchSessions } from "./gateway/sessions.ts";
+import { onRequest, watchSessions } from "./gateway/sessions.ts";
 import { isEntering, signInAgain } from "./gateway/token.ts";
 import { keepFocus } from "./page/kept-focus.ts";
+import { attempt } from "./page/problems.ts";
 import { startRouter } from "./page/router.ts";
 import * as pages from "./pages.ts";
 import { loadDialogs } from "./shell/later-dialogs.ts";
@@ -28,6 +29,10 @@ render(<App />, element);
 keepFocus();
 
 watchSessions();
+const loadNotifications = () => import("./gateway/notifications.ts");
+onRequest.add((session, request) => {
+  if (document.hidden) attempt(loadNotifications().then(({ notify }) => notify(session, request)));
+});
 // A new role applies at once, also on this connection.
 client.on("member_updated", async ({ userId, role }) => {
   if (userId !== identity.value?.userId || role === null) return;
@@ -48,11 +53,7 @@ const stop = client.on("state", async ({ state }) => {
   loadGithub().catch(() => undefined);
   await new Promise((resolve) => setTimeout(resolve, LATER_MS));
   // These open without a connection, too.
-  Promise.all([loadDialogs(), import("./files/changes.tsx"), import("./files/file-page.tsx")]).catch(() => undefined);
-  import("./gateway/notifications.ts").then(
-    ({ notifyOfRequests }) => notifyOfRequests(),
-    () => undefined,
-  );
+  Promise.all([loadDialogs(), loadNotifications(), import("./files/changes.tsx"), import("./files/file-page.tsx")]).catch(() => undefined);
   followInbox().catch(() => undefined);
   const { syncPreferences } = await import("./gateway/preferences-sync.ts");
   // Without the configuration store the preferences stay in this browser.

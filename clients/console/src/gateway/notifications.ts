@@ -1,12 +1,10 @@
 import type { PendingRequest, Session } from "#sdk";
 import { preferences } from "../page/preferences.ts";
-import { attempt } from "../page/problems.ts";
 import { ROOT } from "../page/root.ts";
 import { open, pages } from "../page/router.ts";
 import { pathOf, readPath } from "../page/routes.ts";
 import type { NotificationTarget } from "../service-worker.ts";
 import { text } from "../texts/en.ts";
-import { onRequest } from "./sessions.ts";
 
 /** Address of the service worker, which shows the notifications. */
 const WORKER = new URL("service-worker.js", ROOT).href;
@@ -23,15 +21,14 @@ interface TrustedTypes {
 
 let worker: Promise<ServiceWorkerRegistration> | undefined;
 
-/** Shows a notification of the browser when an agent begins to wait while the page is hidden. A tap on it opens the session. */
-export function notifyOfRequests(): void {
-  if (!canNotify) return;
-  onRequest.add((session, request) => attempt(notify(session, request)));
+// The service worker reports a tap on a notification.
+if (canNotify) {
   navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<NotificationTarget>) => open(readPath(pages, data.path)));
 }
 
-async function notify({ id: sessionId, name }: Session, request: PendingRequest): Promise<void> {
-  if (!document.hidden || !preferences.value.notifications || Notification.permission !== "granted") return;
+/** Shows a notification of the browser about a request of an agent, if the person wants them. A tap on it opens the session. */
+export async function notify({ id: sessionId, name }: Session, request: PendingRequest): Promise<void> {
+  if (!canNotify || !preferences.value.notifications || Notification.permission !== "granted") return;
   const body = request.type === "permission_requested" ? text.asksToDo(request.title) : request.question;
   const data: NotificationTarget = { path: pathOf(pages, { page: "conversation", sessionId }) };
   // The tag replaces an earlier notification of the same request, for instance of another tab.
