@@ -11,7 +11,8 @@ const CONTENT = "one";
 /** Starts a turn of a scripted agent in a new session. @param fields of the session */
 export async function startTurn(tenant: TestTenant, fields: Record<string, unknown> = {}) {
   const client = await tenant.gateway.connect(tenant.token);
-  const sessionId = await client.createSession("scripted", fields);
+  // A session without a name gets one in the background, between two reads of a test.
+  const sessionId = await client.createSession("scripted", { name: "Scripted", ...fields });
   await client.join(sessionId);
   const text = uniqueName();
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text }, "ack");
