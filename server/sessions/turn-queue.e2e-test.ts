@@ -75,6 +75,8 @@ test.each([
   const ids: Record<string, string | undefined> = { unknown, withdrawn: queued["c"] };
   running.complete();
   ids["running"] = (await ada.next("turn_started", ({ text }) => text === "a")).turnId;
+  // The start of the turn logs events until the agent has it.
+  const next = await agents.next();
   ids["ended"] = (await ada.next("turn_complete")).turnId;
   await ada.request({ type: "withdraw_turn", sessionId, turnId: queued["c"] }, "ack");
   const { lastSeq, queuedTurns } = await ada.join(sessionId);
@@ -84,7 +86,7 @@ test.each([
   const response = await gateway.request("PATCH", `/api/v1/sessions/${sessionId}/queue/${turnId}`, { body: { position: 1 } });
   expect([response.status, ((await response.json()) as { code: string }).code]).toEqual([status, "TURN_NOT_QUEUED"]);
   expect(await ada.join(sessionId)).toMatchObject({ lastSeq, queuedTurns });
-  (await agents.next()).complete();
+  next.complete();
   (await agents.next()).complete();
 });
 

@@ -33,6 +33,7 @@ test("the acknowledgement of a turn is sent before the turn starts", async () =>
   const { agents, client, sessionId } = await joined();
   const { turnId = "" } = await run(client, sessionId);
   await agents.next();
+  await client.next("turn_started");
   expect(order(client, { [turnId]: "first" })).toEqual(["ack first", "turn_started first"]);
 });
 

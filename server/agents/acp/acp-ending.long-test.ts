@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isRunning } from "../process/testing/processes.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
@@ -179,7 +179,7 @@ test("an agent that keeps talking cannot hold its turn open, and what it says la
   const output = new RecordingOutput();
   await instance.prompt({ text: "haunt", attachments: [] }, output);
   const recorded = [...output.recorded];
-  await vi.waitFor(() => expect(instance.isActive).toBe(true));
+  await expect.poll(() => instance.isActive).toBe(true);
   expect(spoke).toBeGreaterThan(0);
   const next = new RecordingOutput();
   await instance.prompt({ text: "listen", attachments: [] }, next);

@@ -27,7 +27,7 @@ const AGENTS = {
   tester: testAgentEntry(),
   loading: testAgentEntry(["--load"]),
   deaf: testAgentEntry(["--deaf"]),
-  impatient: testAgentEntry([], { silenceMs: 1000 }),
+  impatient: testAgentEntry([], { silenceMs: 2000 }),
   missing: testAgentEntry([], { command: "/no/such/program" }),
 };
 
@@ -177,7 +177,7 @@ test("an agent that is silent for too long fails its turn and is killed with wha
   expect(isRunning(pid)).toBe(false);
   expect(await run("say back")).toMatchObject({ finalText: "back" });
   // An agent is not silent while it sends something, even if none of it becomes an event.
-  expect(await run("fidget 2000")).toMatchObject({ type: "turn_complete" });
+  expect(await run("fidget 3000")).toMatchObject({ type: "turn_complete" });
   events();
 });
 

@@ -128,7 +128,7 @@ test("a request that is repeated with its key adds one skill, and files of a kil
   await mkdir(join(first.dataDir, "incoming"), { recursive: true });
   for (const name of [`${orphan}.zip`, `${orphan}.changing`, used.replace(".zip", ".changing")]) await writeFile(join(folder, name), "");
   const second = await startTestGateway({ withTokens: true, dataDir: first.dataDir });
-  await expect.poll(() => readdir(folder), { timeout: 10_000 }).toEqual([used]);
+  await expect.poll(() => readdir(folder)).toEqual([used]);
   expect((await contentOf(second, one.body.id)).name).toBe("pdf");
 });
 
@@ -164,4 +164,4 @@ test("an agent that looks for no skills is notified of them once, and its worksp
   const reader = await start("reader");
   expect(reader.blocks).toEqual([{ type: "text", text: "prompt" }]);
   expect(await readdir(join(reader.workspace, ".claude/skills/pdf"))).toHaveLength(2);
-}, 30_000);
+});

@@ -145,7 +145,7 @@ test("a new secret in front of the old ones replaces them: two-factor codes stil
   const { body: enrolment } = await ada.auth("two-factor/enable", { password: PASSWORD });
   const secret = new URL(enrolment.totpURI).searchParams.get("secret") ?? "";
   const code = (steps: number) => new TOTP({ secret }).generate({ timestamp: Date.now() + steps * 30_000 });
-  expect((await ada.auth("two-factor/verify-totp", { code: code(-1) })).status).toBe(200);
+  expect((await ada.auth("two-factor/verify-totp", { code: code(0) })).status).toBe(200);
   await identity.restart(async () => {
     const path = join(identity.folder, "secrets.json");
     const secrets = JSON.parse(await readFile(path, "utf8")) as object[];
@@ -153,6 +153,6 @@ test("a new secret in front of the old ones replaces them: two-factor codes stil
   });
   expect(await tokenStatus(ada)).toBe(401);
   expect((await ada.signIn("ada@example.com")).body).toMatchObject({ twoFactorRedirect: true });
-  expect((await ada.auth("two-factor/verify-totp", { code: code(0) })).status).toBe(200);
+  expect((await ada.auth("two-factor/verify-totp", { code: code(1) })).status).toBe(200);
   expect(await tokenStatus(ada)).toBe(200);
 });

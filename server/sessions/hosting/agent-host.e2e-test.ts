@@ -102,7 +102,7 @@ test("a host that is kept outlives its agents and gateways, until it is told to 
     const link = await startAgent(socket, dataDir, mark);
     expect(runningWith(`--mark=${mark}`)).toHaveLength(1);
     link.leave();
-    await expect.poll(() => leftAgents(socket), { timeout: 10_000 }).toBe(0);
+    await expect.poll(() => leftAgents(socket)).toBe(0);
     expect(runningWith(`--mark=${mark}`)).toEqual([]);
   }
   const link = await startAgent(socket, dataDir, "kept-last");

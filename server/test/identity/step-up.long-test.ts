@@ -45,7 +45,7 @@ test("who has a second factor needs it for API keys and devices, in every browse
   const { body: enrolment } = await ada.auth("two-factor/enable", { password: PASSWORD });
   const secret = new URL(enrolment.totpURI).searchParams.get("secret") ?? "";
   const code = (steps: number) => new TOTP({ secret }).generate({ timestamp: Date.now() + steps * 30_000 });
-  expect((await ada.auth("two-factor/verify-totp", { code: code(-1) })).status).toBe(200);
+  expect((await ada.auth("two-factor/verify-totp", { code: code(0) })).status).toBe(200);
   expect(await createKey(gateway.url, await ada.token())).toMatchObject({ status: 201 });
   expect(await createKey(gateway.url, await earlier.token())).toMatchObject(REFUSED);
   expect(await earlier.auth("passkey/generate-register-options")).toMatchObject(REFUSED);

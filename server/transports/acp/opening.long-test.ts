@@ -74,6 +74,8 @@ test("a session that is resumed is not replayed, and continues", async () => {
   const first = await OfficialClient.connect(url);
   const sessionId = await openSession(first, "echo");
   await prompt(first, sessionId, "before");
+  // The name of the session is stored in the background.
+  await first.update(sessionId, "session_info_update");
   const second = await OfficialClient.connect(url);
   await resume(second, sessionId);
   expect(second.updates(sessionId)).toEqual([]);

@@ -228,6 +228,8 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
       { sessionId: scene.sessionId, toolCall: { toolCallId: "asked-1" }, options: [{ optionId: "yes", name: "Yes", kind: "allow_once" }] },
       { cancellationSignal: abort.signal },
     );
+    // The response to another request proves that the client has read the first one.
+    await scene.client.request("_unknown", {}).catch(() => undefined);
     setTimeout(() => abort.abort(), Number(scene.rest));
     return tell(scene, request);
   },

@@ -159,7 +159,7 @@ test("a gateway that is killed in the middle of a clone clones again", async () 
     const response = await fetch(`${gateway.url}/api/v1/sessions/${session.id}`);
     return ((await response.json()) as Session).repository?.state;
   };
-  await expect.poll(state, { timeout: 10_000 }).toBe("ready");
+  await expect.poll(state).toBe("ready");
   const folder = join(gateway.dataDir, "sessions", session.id);
   expect(await fileNames(join(folder, "workspace"))).toEqual([".git", "README.md"]);
   expect((await readdir(folder)).filter((name) => name.startsWith("clone-"))).toEqual([]);

@@ -388,6 +388,8 @@ describe("the end of a connection", () => {
     expect(await stream.ended).toEqual({ whole: true });
     unread.read();
     await unread.ended;
+    const status = async () => (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}`)).json()).status;
+    await expect.poll(status).toBe("ready");
     expect(await problem(await client.send({ id: 1, method: "session/list" }))).toMatchObject({ status: 404 });
     const next = await HttpClient.open(gateway);
     const main = await next.stream();

@@ -168,6 +168,8 @@ test("a log of many times the bytes that may wait is loaded whole", async () => 
     await turn.output.ready();
   }
   turn.complete();
+  const status = async () => (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}`)).json()).status;
+  await expect.poll(status).toBe("ready");
   const second = await connect(url);
   await second.agent.request(methods.agent.session.load, { sessionId, cwd: CWD, mcpServers: [] });
   expect(second.said(sessionId).length).toBe(pieces * piece.length);
