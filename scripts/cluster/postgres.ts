@@ -113,6 +113,8 @@ export class Postgres {
       unix_socket_directories: "",
       max_connections: 300,
       lc_messages: "C",
+      // In its folder, because a server that is killed leaves its files in /dev/shm.
+      dynamic_shared_memory_type: "mmap",
     };
     const all = Object.entries({ ...settings, fsync: this.#isDurable });
     const args = ["-D", this.folder, ...all.flatMap(([name, value]) => ["-c", `${name}=${value}`])];
