@@ -41,5 +41,5 @@ test("a new leader whose clock is an hour ahead keeps what has not expired, and 
   expect(await put(second, "long", 60_000)).toMatchObject({ status: 409 });
   await until("the brief one is over", async () => (await put(second, "brief", 60_000)).status === 200);
   expect(await put(second, "new", 60_000)).toMatchObject({ status: 409 });
-  expect(second.errors).toContain("clock differs from the time of the store");
+  await expect.poll(() => second.errors).toContain("clock differs from the time of the store");
 });

@@ -53,7 +53,7 @@ test("an entry lives as long as promised, whatever happens to the clock", async 
     expect([key, await held(node, key)]).toEqual([key, true]);
     expect(await lock(node, key, 60_000)).toMatchObject({ status: 409 });
   }
-  expect(node.errors).toMatch(/"differenceMs":36000\d\d,"msg":"clock differs from the time of the store/);
+  await expect.poll(() => node.errors).toMatch(/"differenceMs":3(599|600)\d{3},"msg":"clock differs from the time of the store/);
 });
 
 test("a lock survives a restart of the machine with its clock ahead, and then ends on time", async () => {

@@ -27,7 +27,7 @@ test("a node starts with invalid addresses in its log, and their members can be 
   const node = await NodeProcess.start({ dataDir, args: ["--log-level", "warn"] });
   onTestFinished(() => node.kill());
   expect((await rest(node.address, "PUT", kv("t", "k"), { body: { value: 1 } })).status).toBe(200);
-  expect(node.errors).toContain("Invalid URL: ws://127.0.0.1:99999/raft");
+  await expect.poll(() => node.errors).toContain("Invalid URL: ws://127.0.0.1:99999/raft");
   for (const nodeId of ["n2", "n3"]) {
     await expect.poll(async () => (await rest(node.address, "POST", "/api/v1/cluster/remove", { body: { nodeId } })).status).toBe(200);
   }

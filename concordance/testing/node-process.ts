@@ -79,7 +79,7 @@ export class NodeProcess {
       const address = LISTENS.exec(line)?.[1];
       if (address !== undefined) listening.resolve(address);
     });
-    child.once("exit", (code, signal) => listening.reject(new Error(`The node exited with ${code ?? signal}:\n${this.errors}`)));
+    child.once("close", (code, signal) => listening.reject(new Error(`The node exited with ${code ?? signal}:\n${this.errors}`)));
     this.#port = Number(new URL(await listening.promise).port);
   }
 

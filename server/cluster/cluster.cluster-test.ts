@@ -19,8 +19,10 @@ test("a session continues on another gateway with the same epoch and the same by
   const id = await client.createSession();
   const { epoch } = await client.join(id);
   const end = await client.runTurn(id, "Hello");
-  expect(await sessionOf(second, id)).toMatchObject({ name: "Hello", usage: { inputTokens: expect.any(Number) } });
+  expect(await sessionOf(second, id)).toMatchObject({ usage: { inputTokens: expect.any(Number) } });
   expect((await sessionOf(second, id))?.lastSeq).toBeGreaterThanOrEqual(end.seq);
+  // The name is stored in the background.
+  await expect.poll(() => sessionOf(second, id), { interval: 250 }).toMatchObject({ name: "Hello" });
   await expect(second.cluster.claim({ key: `session/${id}`, tenantId: "dev" })).rejects.toBeInstanceOf(OwnedElsewhereError);
 
   await first.close();

@@ -131,7 +131,11 @@ test("a node that stopped in the middle is noticed, and what only reads is asked
 
 test("a leader that stopped is left as soon as another one leads, before it is certain that it is dead", async () => {
   const cluster = await ScriptedCluster.start();
-  const client = testClient(cluster.addresses, { timeoutMs: 10_000 });
+  const followed = Promise.withResolvers<void>();
+  const client = testClient(cluster.addresses, {
+    ...WITHOUT_TIMEOUT,
+    onState: ({ leader }) => leader === cluster.node("n2").address && followed.resolve(),
+  });
   await client.set("a", "k", 1);
   for (const { socket } of cluster.node("n1").connections) socket.pause();
   cluster.elect("n2");
@@ -142,7 +146,7 @@ test("a leader that stopped is left as soon as another one leads, before it is c
     .finally(() => {
       isStuck = false;
     });
-  await new Promise((resolve) => setTimeout(resolve, 1700));
+  await followed.promise;
   await client.set("a", "k", 3);
   expect(isStuck).toBe(true);
   expect(await stuck).toBe("OutcomeUnknownError");

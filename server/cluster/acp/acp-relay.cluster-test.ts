@@ -56,8 +56,12 @@ test("one connection works in sessions of three gateways: lists, turns, requests
   await editor.agent.request(session.load, opening(atB.toUpperCase()));
   await editor.agent.request(session.resume, opening(atC));
 
-  const prompts = ids.map((id) => prompt(editor, id, id));
-  const turns = [await agents.next(), await agents.next(), await agents.next()];
+  const prompts: Promise<unknown>[] = [];
+  const turns: ScriptedTurn[] = [];
+  for (const id of ids) {
+    prompts.push(prompt(editor, id, id));
+    turns.push(await agents.next());
+  }
   const answers = await Promise.all(turns.map((turn) => askPermission(turn, turn.input.text)));
   expect(answers).toMatchObject(turns.map(({ input }) => ({ optionId: input.text })));
   // The agent that was started last is that of C.
