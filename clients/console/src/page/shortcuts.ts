@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { preferences } from "./preferences.ts";
 
 /** Handlers by key. `Ctrl` stands for the command key, too. */
@@ -19,7 +19,8 @@ export function suspendShortcuts(isSuspended: boolean): void {
 export function useShortcuts(shortcuts: Shortcuts): void {
   const current = useRef(shortcuts);
   current.current = shortcuts;
-  useEffect(() => {
+  // A key may come as soon as the component is visible.
+  useLayoutEffect(() => {
     const press = (event: KeyboardEvent) => {
       const name = nameOf(event);
       const handle = current.current[name];
