@@ -1,11 +1,15 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
 import { testClient } from "#sdk/testing/test-client";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { testAgentEntry } from "../../../server/agents/acp/testing/start-test-agent.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
+import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedHttpGateway } from "../../testing/scripted-http-gateway.ts";
 import { DIMINUENDO, UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
@@ -76,8 +80,12 @@ test("run rejects permissions unless it may approve them, and says so", async ()
 });
 
 test("Ctrl-C stops the turn, and ends the command as a signal does", async () => {
-  const command = await start(["run", "Write a greeting", "--json"]);
-  const client = testClient((await gateway()).url);
+  const file = join(await temporaryFolder(), "agents.json");
+  await writeFile(file, JSON.stringify({ test: testAgentEntry() }));
+  const { url } = await GatewayProcess.start({ AGENTS_FILE: file });
+  // This turn runs until it is stopped.
+  const command = new CommandProcess(["run", "work", "--agent", "test", "--json", "--url", url]);
+  const client = testClient(url);
   await client.connect();
   const isRunning = async () => (await client.listSessions()).sessions.find(({ status }) => status === "running");
   await expect.poll(isRunning).toBeDefined();

@@ -14,6 +14,8 @@ test("sessions are found, opened and stopped without a mouse", async () => {
   for (const name of ["Oldest", "Middle", "Café menu"]) {
     const { session } = await client.createSession({ agentType: "coding-agent", name });
     if (name === "Oldest") await client.runTurn({ sessionId: session.id, text: "/hello Ada" });
+    // Sessions of the same millisecond have no order.
+    await expect.poll(() => Date.now()).toBeGreaterThan(Date.parse(session.updatedAt));
   }
   client.close();
   const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings`);

@@ -9,6 +9,8 @@ test("a hidden page notifies of a request, and a tap on the notification opens i
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await page.getByRole("switch", { name: "Notify me when an agent needs me" }).check();
+  // The choice is stored when the browser has given its permission.
+  await page.waitForFunction(() => localStorage.getItem("console.preferences")?.includes('"notifications":true'));
   // The page stays in its first second, before it loads what it needs later.
   await page.addInitScript(() => {
     const start = setTimeout;

@@ -59,9 +59,10 @@ test("a token that expires closes a client that cannot get another, and not one 
   });
   const states: string[] = [];
   renewing.on("state", ({ state }) => states.push(state));
+  const closed = nextState(fixed, "closed");
   await Promise.all([fixed.connect(), renewing.connect()]);
   const session = await renewing.join((await renewing.createSession({ agentType: "echo" })).session.id);
-  expect((await nextState(fixed, "closed")).error).toMatchObject({ code: "UNAUTHENTICATED" });
+  expect((await closed).error).toMatchObject({ code: "UNAUTHENTICATED" });
   await until(() => fetched >= 4);
   expect(await (await session.runTurn("still in")).ended).toMatchObject({ type: "turn_complete" });
   expect(states).toEqual(["connecting", "authenticating", "open"]);
