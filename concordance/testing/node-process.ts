@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { freePort } from "../../scripts/test/free-port.ts";
 import { ALLOCATOR, HEAP_FLAGS } from "../config/memory.ts";
 
 /** Without `main.ts`, which would start Node.js a second time. */
@@ -33,6 +34,7 @@ export class NodeProcess {
   /** Starts a node on a free port and waits until it serves. */
   static async start(options: NodeProcessOptions): Promise<NodeProcess> {
     const node = new NodeProcess(options);
+    node.#port = await freePort();
     await node.start();
     return node;
   }

@@ -64,7 +64,7 @@ test("a browser registers for push messages, and the button of one answers an ag
   await deliver(await push.changes.until(() => push.received[1]));
   await expect.poll(() => shownOn(page)).toContainEqual(["Greet Ada", expect.stringContaining("node hello.mjs"), "Do not run it"]);
   await page.getByRole("link", { name: "Inbox, 1 unread" }).click();
-  await page.getByRole("link", { name: "Greet Ada" }).last().waitFor();
+  await page.getByRole("main").getByRole("link", { name: "Greet Ada" }).first().waitFor();
   expect(await findings(page)).toEqual([]);
 
   // Headless browsers have no place where people press the buttons of notifications.
