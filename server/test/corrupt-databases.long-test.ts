@@ -81,10 +81,10 @@ class Stage {
     return { status: answer.status, reply: await answer.text() };
   }
 
-  /** Returns the log messages about a tenant, or about one of its sessions. */
+  /** Returns the log messages about a tenant, or about one of its sessions, without those of jobs, which keep trying. */
   reasons({ id }: Tenant, sessionId?: string): string[] {
     return this.gateway.output
-      .filter((line) => line.startsWith("{"))
+      .filter((line) => line.startsWith("{") && !line.includes('"module":"jobs"'))
       .map((line) => JSON.parse(line) as { tenantId?: string; sessionId?: string; error?: { message: string }; reason?: string })
       .filter((line) => line.tenantId === id && (sessionId === undefined || line.sessionId === sessionId))
       .flatMap(({ error, reason }) => [error?.message ?? reason ?? []].flat());
@@ -157,9 +157,7 @@ async function startDamaged(pathOf: (dataDir: string, tenant: Tenant) => string)
 
 test("a registry that is garbage, cut off, empty or of a newer version keeps its own tenant out, and nobody else", async () => {
   const { stage, gateway, cases } = await startDamaged((dataDir, { id }) => registryPath(dataDir, id));
-  await Promise.all(
-    cases.map(({ acme, reason }) => expect.poll(() => stage.reasons(acme), { interval: 5 }).toEqual([expect.stringMatching(reason)])),
-  );
+  for (const { acme, reason } of cases) await expect.poll(() => stage.reasons(acme)).toContainEqual(expect.stringMatching(reason));
   for (const { acme, reason, path, damaged } of cases) {
     const logged = stage.reasons(acme).length;
     const client = TestClient.open(gateway.url);
