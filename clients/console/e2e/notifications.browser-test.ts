@@ -3,6 +3,7 @@ import { DiminuendoClient } from "#sdk";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
+import { nextNotification } from "./next-notification.ts";
 
 test("a hidden page notifies of a request, and a tap on the notification opens its session", async () => {
   const gateway = await useGateway();
@@ -24,7 +25,7 @@ test("a hidden page notifies of a request, and a tap on the notification opens i
   const { session } = await client.createSession({ agentType: "coding-agent", name: "Greet Ada" });
   await page.getByRole("link", { name: "Greet Ada" }).waitFor();
   const started = page.context().waitForEvent("serviceworker");
-  await client.runTurn({ sessionId: session.id, text: "/hello Ada" });
+  await nextNotification(page, () => client.runTurn({ sessionId: session.id, text: "/hello Ada" }));
   const worker = await started;
   const shown = () =>
     page.evaluate(async () => {

@@ -6,6 +6,7 @@ import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findings } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+import { nextNotification } from "./next-notification.ts";
 
 /** Lets a page register at the push service of the test: browsers reach their own only over the internet. */
 async function usePushService(page: Page, { token }: TestPushService): Promise<void> {
@@ -26,9 +27,11 @@ async function deliverTo(page: Page): Promise<(push: ReceivedPush | undefined) =
     devtools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations: [first] }) => first && resolve(first.registrationId));
   });
   await devtools.send("ServiceWorker.enable");
+  const worker = page.context().serviceWorkers()[0] ?? (await page.context().waitForEvent("serviceworker"));
   return async (push) => {
     const data = JSON.stringify(push?.message);
-    await devtools.send("ServiceWorker.deliverPushMessage", { origin: new URL(page.url()).origin, registrationId: await registered, data });
+    const message = { origin: new URL(page.url()).origin, registrationId: await registered, data };
+    await nextNotification(worker, () => devtools.send("ServiceWorker.deliverPushMessage", message));
   };
 }
 
