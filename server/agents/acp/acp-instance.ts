@@ -3,7 +3,7 @@ import { type ClientConnection, type ContentBlock, methods } from "@agentclientp
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { knownAgentOf } from "../known-agents.ts";
+import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ProcessGroup } from "../process/process-group.ts";
 import { killStrays } from "../process/stray-processes.ts";
@@ -68,7 +68,6 @@ export interface AcpInstanceOptions {
 export class AcpInstance implements AgentInstance, RequestContext {
   readonly root: string;
   readonly terminals: TerminalRequests;
-  readonly readsMissingFilesAsEmpty: boolean;
   readonly exited: Promise<TurnFailure | null>;
   readonly #context: AgentContext;
   /** The configured program. */
@@ -108,7 +107,6 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#agentId = agentId;
     this.#group = group;
     this.terminals = new TerminalRequests(root, this.#terminals, environment);
-    this.readsMissingFilesAsEmpty = knownAgentOf(entry)?.readsMissingFilesAsEmpty === true;
     this.#command = entry.command;
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.provisions.secrets);
     const clean = (text: string) => this.#secrets.remove(text);
@@ -141,7 +139,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#authentication = new Authentication(this.#connection.agent, entry.authMethod);
     const [connection, authentication] = [this.#connection, this.#authentication];
     this.#prompts = new AgentPrompts({ connection, authentication, sessionId: () => this.sessionId ?? "" });
-    const commands = new TurnCommands(this.#terminals, agentId, knownAgentOf(entry)?.commandVariable);
+    const commands = new TurnCommands(this.#terminals, agentId, () => this.known?.commandVariable);
     this.#runner = new TurnRunner(this.#prompts, commands, () => this.#restorer?.taken());
     this.#stderrRead = readStderr(group.stderr, (line) => {
       this.#log.warn("agent wrote to standard error", line);
@@ -152,6 +150,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   get sessionId(): string | null {
     return this.#session?.sessionId ?? null;
+  }
+
+  get known(): KnownAgent | undefined {
+    return this.#setup.known;
   }
 
   get keepFile(): AgentContext["keepFile"] {

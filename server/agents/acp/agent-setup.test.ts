@@ -58,3 +58,8 @@ test("updates that wait for a turn do not block the answer to a change", async (
   await pending.readUntil(pending.whenEmpty().then(() => pending.whenEmpty()));
   expect(pending.isWaiting).toBe(true);
 });
+
+test("a program behind a wrapper script is recognized by the name that it announces", () => {
+  expect(open({}, "@agentclientprotocol/codex-acp").setup.known?.programs).toContain("codex");
+  expect(open({}, "tester").setup.known).toBeUndefined();
+});

@@ -24,6 +24,11 @@ export class AgentSetup {
     this.#known = known;
   }
 
+  /** The program's row in the table of known agents: by its command line, else by the name that it has announced. */
+  get known(): KnownAgent | undefined {
+    return this.#known;
+  }
+
   /** Returns the request that sets an option, without the ID of the session. */
   optionRequest(configId: string, value: string | boolean): { method: string; params: object } {
     if (configId === this.#modelOption?.optionId) return { method: SET_MODEL, params: { modelId: value } };

@@ -1,4 +1,5 @@
 import type { InitializeResponse } from "@agentclientprotocol/sdk";
+import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import type { AgentPrompts } from "./agent-prompts.ts";
@@ -56,14 +57,7 @@ export class Steering {
   /** Returns whether the agent has accepted the guidance. */
   async #inject(turn: SteeredTurn, content: string): Promise<boolean> {
     if (!this.#prompts.isPrompted || turn.isGuided || turn.isCancelled) return false;
-    const { withdrawn } = turn;
-    const abandoned = Promise.withResolvers<null>();
-    const abandon = () => abandoned.resolve(null);
-    const timer = setTimeout(abandon, ACCEPT_MS).unref();
-    withdrawn.addEventListener("abort", abandon);
-    const response = await Promise.race([this.#prompts.steer(content).catch(() => null), abandoned.promise]);
-    clearTimeout(timer);
-    withdrawn.removeEventListener("abort", abandon);
+    const response = await waitAtMost(untilAborted(this.#prompts.steer(content), turn.withdrawn), ACCEPT_MS).catch(() => null);
     return isRecord(response) && ACCEPTED.includes(response["outcome"]);
   }
 

@@ -27,7 +27,7 @@ async function start(script: string, env: Environment): Promise<ProcessGroup> {
 test("a stop ends the agent's commands of the turn, and no other process", async () => {
   const agentId = randomUUID();
   const ofCommand = markEnvironment({ IS_COMMAND: "1" }, agentId);
-  const commands = new TurnCommands(new Terminals(), agentId, "IS_COMMAND");
+  const commands = new TurnCommands(new Terminals(), agentId, () => "IS_COMMAND");
   const server = await start("echo; read line; sh -c 'echo $$; exec sleep 1000' & wait", ofCommand);
   await commands.begin();
   server.stdin.write("\n");
@@ -46,7 +46,7 @@ test("a stop ends the agent's commands of the turn, and no other process", async
 test("a stop ends the terminals of the turn, but not those of earlier turns", async () => {
   const terminals = new Terminals();
   onTestFinished(() => terminals.killAll());
-  const commands = new TurnCommands(terminals, randomUUID(), undefined);
+  const commands = new TurnCommands(terminals, randomUUID(), () => undefined);
   const earlier = terminals.get(await terminals.create(shell("exec sleep 1000")));
   await commands.begin();
   const current = terminals.get(await terminals.create(shell("exec sleep 1000")));

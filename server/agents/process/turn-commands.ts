@@ -10,15 +10,16 @@ import type { Terminals } from "./terminals.ts";
 export class TurnCommands {
   readonly #terminals: Terminals;
   readonly #agentId: string;
-  readonly #variable: string | undefined;
+  readonly #variable: () => string | undefined;
   #earlierTerminals: ReadonlySet<Terminal> = new Set();
   #earlierProcesses: ReadonlySet<number> = new Set();
 
   /**
    * @param agentId see `markEnvironment`
-   * @param variable environment variable that identifies the commands which the agent runs by itself; without it they are not found
+   * @param variable returns the environment variable that identifies the commands which the agent runs by itself; without one they are
+   * not found
    */
-  constructor(terminals: Terminals, agentId: string, variable: string | undefined) {
+  constructor(terminals: Terminals, agentId: string, variable: () => string | undefined) {
     this.#terminals = terminals;
     this.#agentId = agentId;
     this.#variable = variable;
@@ -41,7 +42,8 @@ export class TurnCommands {
   }
 
   async #processes(): Promise<number[]> {
-    return this.#variable === undefined ? [] : findMarked(this.#agentId, this.#variable);
+    const variable = this.#variable();
+    return variable === undefined ? [] : findMarked(this.#agentId, variable);
   }
 
   async #newProcesses(): Promise<number[]> {

@@ -4,9 +4,8 @@ import { finished, Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Peer } from "../../core/util/gateways.ts";
-import { OWNER_PATIENCE_MS } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
-import { encodeHead, REQUEST_PATH, type ResponseHead, readHead } from "./request-protocol.ts";
+import { encodeHead, PROGRESS_TIMEOUT_MS, REQUEST_PATH, type ResponseHead, readHead } from "./request-protocol.ts";
 
 /** Keeps connections to other gateways open between requests. Idle ones do not keep the process alive. */
 const AGENT = new Agent({ keepAlive: true });
@@ -32,7 +31,7 @@ export class OwnerRequest {
     this.#outgoing = outgoing;
     // Failures reach the caller through `response`, or through the rest of its body.
     outgoing.on("error", () => undefined);
-    outgoing.on("information", () => this.expectData(OWNER_PATIENCE_MS));
+    outgoing.on("information", () => this.expectData(PROGRESS_TIMEOUT_MS));
     outgoing.once("continue", () => this.#begin(upload));
     outgoing.once("close", () => {
       this.#stopWaiting();

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
-import { OWNER_PATIENCE_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
+import { MIN_PATIENCE_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
 
 const peer = (id: string): Peer => ({ id, address: `http://${id}.example` });
 const at = (id: string) => Promise.reject(new OwnedElsewhereError("session/1", peer(id)));
@@ -20,7 +20,7 @@ test("gateways that name each other as the owner are asked a few times, and the 
   start()
     .search.follow(() => at("first"), there)
     .catch(settled);
-  await vi.advanceTimersByTimeAsync(OWNER_PATIENCE_MS - 1);
+  await vi.advanceTimersByTimeAsync(MIN_PATIENCE_MS - 1);
   expect(settled).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(2);
   expect(settled).toHaveBeenCalledWith(expect.objectContaining({ code: "OWNER_UNAVAILABLE" }));

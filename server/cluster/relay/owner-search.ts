@@ -3,8 +3,8 @@ import { followOwner, isMoving } from "../../core/request/follow-owner.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
 
-/** Time that a request waits for an owner that answers with the default `TAKEOVER_TIME`, in ms. */
-export const OWNER_PATIENCE_MS = 10_000;
+/** Minimum time that a request waits for an owner that answers, in ms. It applies with the default `TAKEOVER_TIME`. */
+export const MIN_PATIENCE_MS = 10_000;
 /** Time after a takeover in which the next owner answers, in ms. */
 const ADOPTION_MS = 4000;
 /** Below the 30 s after which the SDKs give up, so that their users learn that nothing was changed. */
@@ -31,7 +31,7 @@ export class OwnerSearch {
   readonly patienceMs: number;
 
   constructor(gateways: Pick<Gateways, "onGone">, takeoverMs: number) {
-    this.patienceMs = Math.min(Math.max(takeoverMs + ADOPTION_MS, OWNER_PATIENCE_MS), MAX_PATIENCE_MS);
+    this.patienceMs = Math.min(Math.max(takeoverMs + ADOPTION_MS, MIN_PATIENCE_MS), MAX_PATIENCE_MS);
     gateways.onGone((id) => {
       for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
     });

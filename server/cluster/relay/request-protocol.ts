@@ -14,6 +14,8 @@ import type { RelayedCaller } from "./relayed-caller.ts";
 export const REQUEST_PATH = "/relay/rest";
 /** Interval of `102 Processing`, in ms. */
 export const PROGRESS_MS = 2500;
+/** Time without `102 Processing` after which an owner that has taken a request counts as lost, in ms. */
+export const PROGRESS_TIMEOUT_MS = 4 * PROGRESS_MS;
 
 /** First line of a relayed request. */
 export interface RequestHead {

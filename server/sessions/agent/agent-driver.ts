@@ -1,9 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
-import { startTimeout } from "../../../packages/async/timeout.ts";
+import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
@@ -244,15 +243,11 @@ export class AgentDriver {
     const abort = () => starting.abort();
     // The time for a repository does not count against the agent.
     let stopWaiting = startTimeout(LIMITS.cloneTimeout + startMs, abort);
-    const aborted = new Promise<never>((_, reject) => {
-      const late = new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not start in time." });
-      starting.signal.addEventListener("abort", () => setTimeout(reject, START_GRACE_MS, late).unref());
-    });
-    aborted.catch(() => undefined);
+    const late = () => new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not start in time." });
     try {
       const environment = await this.#options.prepareWorkspace(starting.signal);
       // Another start may have begun since this one was abandoned.
-      if (starting.signal.aborted) return await aborted;
+      if (starting.signal.aborted) throw late();
       this.#secrets = new SecretValues(environment.provisions.secrets);
       stopWaiting();
       stopWaiting = startTimeout(startMs, abort);
@@ -262,7 +257,11 @@ export class AgentDriver {
         (instance) => (starting.signal.aborted ? instance.kill() : undefined),
         () => undefined,
       );
-      return await Promise.race([started, aborted]);
+      return await untilAborted(started, starting.signal).catch(async () => {
+        const instance = await waitAtMost(started, START_GRACE_MS);
+        if (instance === undefined) throw late();
+        return instance;
+      });
     } finally {
       stopWaiting();
     }
@@ -277,12 +276,13 @@ export class AgentDriver {
     const secrets = this.#secrets;
     const instance = await agent.runtime.start(redactedContext({ ...context, settingsChanged }, secrets));
     const restored = restorer.restore(instance, (message, error) => warn(message, secrets.removeFrom(failureOf(error, "AGENT_FAILED"))));
-    if (!signal.aborted) await Promise.race([restored, once(signal, "abort")]);
-    // An agent that is killed for a timeout must not count as started.
-    if (signal.aborted && chosenSettings.length > 0) {
+    await untilAborted(restored, signal).catch(async (error: unknown) => {
+      if (!signal.aborted) throw error;
+      if (chosenSettings.length === 0) return;
+      // An agent that is killed for a timeout must not count as started.
       await instance.kill();
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not apply the session's settings in time." });
-    }
+    });
     return instance;
   }
 
