@@ -9,6 +9,7 @@ import {
 } from "#sdk";
 import { advance, EMPTY_VIEW } from "#sdk/view";
 import { reasonOf } from "./failure.ts";
+import { retryLine } from "./format-event.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { file, files, history, sessions } from "./listings.ts";
 import { type Question, questionOf } from "./question.ts";
@@ -79,6 +80,7 @@ export class Conversation {
       this.#printLine(this.#style("dim", "A turn is running. Its output so far:"));
       this.#screen.print(harmless(activeTurn.text));
       this.#renderState = { ...this.#renderState, flow: "text", atLineStart: activeTurn.text === "" || activeTurn.text.endsWith("\n") };
+      if (activeTurn.retry !== undefined) this.#printLine(retryLine(activeTurn.retry, Date.now(), this.#style));
     }
     for (const request of pendingRequests) this.#show(request);
     this.#client.on("state", (change) => this.#connectionChanged(change));

@@ -1,5 +1,6 @@
 import type {
   ContextRestored,
+  ModelRetry,
   PermissionRequested,
   PlanEntry,
   QuestionRequested,
@@ -86,6 +87,8 @@ export function formatEvent(event: SessionItem, turn: TurnView | null, style: St
         "dim",
         `  The agent is starting: ${event.output === undefined ? seconds(event.elapsedMs) : oneLine(event.output, RESULT_LENGTH)}`,
       );
+    case "agent.retrying":
+      return retryLine(event, event.ts, style);
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":
@@ -97,6 +100,13 @@ export function formatEvent(event: SessionItem, turn: TurnView | null, style: St
     default:
       return "";
   }
+}
+
+/** Formats a wait for the model, as of a time in Unix milliseconds. */
+export function retryLine({ reason, retryAt, message }: ModelRetry, now: number, style: Style): string {
+  const cause = reason === "overloaded" ? "The model is overloaded." : "The model's rate limit is reached.";
+  const why = message === undefined ? "" : style("dim", ` Reason: ${oneLine(message, RESULT_LENGTH)}`);
+  return `${style("yellow", `${cause} Retrying in ${seconds(Math.max(1000, retryAt - now))}.`)}${why}`;
 }
 
 /** Returns a line for each tool call that is still open at the end of its turn. Only version 0.1.0 of the gateway leaves any. */

@@ -8,8 +8,10 @@ const AGENT = fileURLToPath(
 /**
  * Returns the agent catalogue of a started gateway, in addition to its built-in agents: one agent that executes the commands in
  * its prompt, and some that fail in ways a prompt cannot ask for.
+ *
+ * @param modelUrl address of a `LimitedModel`
  */
-export function agentsFile(script: string = AGENT): Record<string, unknown> {
+export function agentsFile(modelUrl: string, script: string = AGENT): Record<string, unknown> {
   // What follows a restart of the server is a requirement for agents that end with it.
   const program = { runtime: "acp", outlivesGateway: false };
   const scripted = { ...program, command: process.execPath, args: [script] };
@@ -26,6 +28,7 @@ export function agentsFile(script: string = AGENT): Record<string, unknown> {
       startMs: 5000,
     },
     "slow-start": { ...scripted, args: [script, "--slow-start"], title: "Reports a download, then becomes ready" },
+    "rate-limited": { runtime: "ensemble", api: "openai", url: modelUrl, model: "limited", title: "Waits for its model" },
     costly: { runtime: "demo", script: "echo", title: "Costs credits", pricing: { reserve: "5", turn: "5" } },
   };
 }

@@ -6,6 +6,7 @@ import { ConcordanceCluster, KEYS } from "./concordance-cluster.ts";
 import { GatewayServer } from "./gateway-server.ts";
 import { Issuer } from "./issuer.ts";
 import { Lazy } from "./lazy.ts";
+import { type LimitedModel, startLimitedModel } from "./limited-model.ts";
 import { StartedServers } from "./started-servers.ts";
 import { MissingPrerequisite, type ServerRequirements, type Target, type TargetServers } from "./target.ts";
 import { TemporaryFolder } from "./temporary-folder.ts";
@@ -38,15 +39,17 @@ export class StartedTarget implements Target {
   readonly parallel = PARALLEL;
   readonly #options: StartedOptions;
   readonly #issuer: Issuer;
+  readonly #model: LimitedModel;
   readonly #folder: TemporaryFolder;
   /** Shared by all checks that do not need their own servers. */
   readonly #cluster: Lazy<ConcordanceCluster>;
   readonly #gateway: Lazy<GatewayServer>;
   #lastNumber = 0;
 
-  private constructor(options: StartedOptions, issuer: Issuer, folder: TemporaryFolder) {
+  private constructor(options: StartedOptions, issuer: Issuer, model: LimitedModel, folder: TemporaryFolder) {
     this.#options = options;
     this.#issuer = issuer;
+    this.#model = model;
     this.#folder = folder;
     this.#cluster = new Lazy(() => this.#startCluster(1));
     this.#gateway = new Lazy(() => this.#startGateway({}, this.#cluster));
@@ -54,8 +57,9 @@ export class StartedTarget implements Target {
 
   static async start(options: StartedOptions): Promise<StartedTarget> {
     const folder = await TemporaryFolder.make("agents");
-    await writeFile(agentsIn(folder), JSON.stringify(agentsFile(options.agent)));
-    return new StartedTarget(options, await Issuer.start(), folder);
+    const model = await startLimitedModel();
+    await writeFile(agentsIn(folder), JSON.stringify(agentsFile(model.url, options.agent)));
+    return new StartedTarget(options, await Issuer.start(), model, folder);
   }
 
   async servers({ env, restarts = false, nodes }: ServerRequirements): Promise<TargetServers> {
@@ -81,6 +85,7 @@ export class StartedTarget implements Target {
     await this.#gateway.end();
     await this.#cluster.end();
     await this.#issuer.end();
+    await this.#model.end();
     await this.#folder.remove();
   }
 

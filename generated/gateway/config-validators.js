@@ -1269,7 +1269,7 @@ export const AcpUpdateMeta = validate25;
 const schema51 = {"description":"Context of a `session/update` that was caused by an event of the log, sent as its `_meta`.","type":"object","properties":{"seq":{"description":"Sequence number of the event. Pass it as `afterSeq` to a later `session/resume`. If an event causes several updates, only\nthe last one contains it.","$ref":"spec://protocol/#/$defs/Seq"},"turnId":{"description":"Turn that the event belongs to.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who wrote the message. Only in a `user_message_chunk`.","$ref":"spec://protocol/#/$defs/UserId"},"clientTurnId":{"description":"The `clientTurnId` of the turn. Only in the `user_message_chunk` that starts the turn. A client that reconnects can\nrecognise its own prompt by it.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"notice":{"description":"Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.\n`session/load` does not replay such updates.","$ref":"spec://protocol/#/$defs/AcpNotice"}},"required":[],"$id":"spec://export/AcpUpdateMeta"};
 const schema52 = {"description":"Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.","type":"integer","minimum":1};
 const schema54 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema56 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"}]};
+const schema56 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"}]};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AcpUpdateMeta" */;
@@ -1434,8 +1434,8 @@ vErrors.push(err3);
 }
 errors++;
 }
-if("context.restored" !== data4){
-const err4 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/2/const",keyword:"const",params:{allowedValue: "context.restored"},message:"must be equal to constant"};
+if("agent.retrying" !== data4){
+const err4 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/2/const",keyword:"const",params:{allowedValue: "agent.retrying"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err4];
 }
@@ -1458,8 +1458,8 @@ vErrors.push(err5);
 }
 errors++;
 }
-if("files_skipped" !== data4){
-const err6 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/3/const",keyword:"const",params:{allowedValue: "files_skipped"},message:"must be equal to constant"};
+if("context.restored" !== data4){
+const err6 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/3/const",keyword:"const",params:{allowedValue: "context.restored"},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err6];
 }
@@ -1470,16 +1470,41 @@ errors++;
 }
 var _valid0 = _errs22 === errors;
 valid6 = valid6 || _valid0;
-}
-}
-}
 if(!valid6){
-const err7 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const _errs24 = errors;
+if(typeof data4 !== "string"){
+const err7 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/4/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err7];
 }
 else {
 vErrors.push(err7);
+}
+errors++;
+}
+if("files_skipped" !== data4){
+const err8 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/4/const",keyword:"const",params:{allowedValue: "files_skipped"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+}
+var _valid0 = _errs24 === errors;
+valid6 = valid6 || _valid0;
+}
+}
+}
+}
+if(!valid6){
+const err9 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
 }
 errors++;
 validate25.errors = vErrors;

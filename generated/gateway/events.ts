@@ -3,6 +3,7 @@
 import type {
   Ack,
   ActivitySynced,
+  AgentRetrying,
   AgentStarting,
   AnswerQuestion,
   ApprovalResolved,
@@ -199,6 +200,7 @@ export type AnyServerEvent =
   | FileChanged
   | FileRestored
   | FilesSkipped
+  | AgentRetrying
   | AgentStarting
   | ContextRestored
   | History
@@ -258,6 +260,7 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "file_changed",
   "file_restored",
   "files_skipped",
+  "agent.retrying",
   "agent.starting",
   "context.restored",
 ]);

@@ -130,6 +130,8 @@ export const LIMITS = {
   modelContext: 128000,
   /** Maximum length of an answer of an `anthropic` model, unless the agent catalogue sets `outputTokens`. In tokens. */
   modelOutput: 32000,
+  /** Time for which a model agent retries a request while the model's endpoint is overloaded or limits the rate of requests. In ms. */
+  modelRetryTime: 600000,
   /** Time within which an agent must end a turn that is being stopped. After that, the agent is killed. In ms. */
   agentStopTimeout: 5000,
   /** Time within which an agent must end its turn when the gateway shuts down. After that, the agent is killed. In ms. */

@@ -15,6 +15,7 @@ import type {
   AgentCommand,
   AgentPage,
   AgentPricing,
+  AgentRetrying,
   AgentSettings,
   AgentStarting,
   AgentStep,
@@ -135,6 +136,7 @@ import type {
   MemberList,
   MemberUpdated,
   MessagePage,
+  ModelRetry,
   ModelUsage,
   NotificationChannels,
   NotificationSettings,
@@ -1220,7 +1222,9 @@ export function serializeErrorDetail(value: ErrorDetail): string {
 }
 
 export function serializeActiveTurn(value: ActiveTurn): string {
-  return "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + ",\"text\":" + JSON.stringify(value.text) + "}";
+  let json = "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + ",\"text\":" + JSON.stringify(value.text);
+  if (value.retry !== undefined) json += ",\"retry\":" + serializeModelRetry(value.retry);
+  return json + "}";
 }
 
 export function serializePendingRequest(value: PendingRequest): string {
@@ -1573,6 +1577,12 @@ export function serializeSessionOptionChoice(value: SessionOptionChoice): string
   return json + "}";
 }
 
+export function serializeModelRetry(value: ModelRetry): string {
+  let json = "{\"reason\":\"" + value.reason + "\",\"retryAt\":" + jsonNumber(value.retryAt);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
 export function serializeHistoryToolCall(value: HistoryToolCall): string {
   let json = "{\"toolCallId\":" + JSON.stringify(value.toolCallId) + ",\"toolName\":" + JSON.stringify(value.toolName) + ",\"status\":\"" + value.status + "\"";
   if (value.title !== undefined) json += ",\"title\":" + JSON.stringify(value.title);
@@ -1913,6 +1923,12 @@ function logFilesSkipped(value: LogBody<FilesSkipped>, head: string): string {
   return "{\"type\":\"files_skipped\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"count\":" + jsonNumber(value.count) + ",\"reason\":" + (JSON.stringify(value.reason) ?? "null") + "}";
 }
 
+function logAgentRetrying(value: LogBody<AgentRetrying>, head: string): string {
+  let json = "{\"type\":\"agent.retrying\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"reason\":\"" + value.reason + "\",\"retryAt\":" + jsonNumber(value.retryAt);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
 function logAgentStarting(value: LogBody<AgentStarting>, head: string): string {
   let json = "{\"type\":\"agent.starting\"" + head + ",\"elapsedMs\":" + jsonNumber(value.elapsedMs);
   if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
@@ -2005,6 +2021,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logFileRestored(event, head);
     case "files_skipped":
       return logFilesSkipped(event, head);
+    case "agent.retrying":
+      return logAgentRetrying(event, head);
     case "agent.starting":
       return logAgentStarting(event, head);
     case "context.restored":

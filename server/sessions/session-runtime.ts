@@ -27,8 +27,8 @@ import { SessionNaming } from "./session-naming.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { SessionProjection } from "./session-projection.ts";
 import { type SessionRecord, toSession } from "./session-record.ts";
+import { snapshotOf } from "./state/active-turn.ts";
 import { isDown } from "./state/agent-steps.ts";
-import { limitTurnText } from "./state/limit-event.ts";
 import type { OpenTurn, ReadTurn } from "./state/open-turn.ts";
 import { type Input, resume } from "./state/session-machine.ts";
 import { endForkedTurn, recover } from "./state/session-recovery.ts";
@@ -356,7 +356,7 @@ export class SessionRuntime {
       session: toSession(this.record),
       epoch: this.record.epoch,
       lastSeq: this.log.lastSeq,
-      activeTurn: active === null ? null : { turnId: active.turn.turnId, startedAt: active.startedAt, text: limitTurnText(active.text) },
+      activeTurn: active === null ? null : snapshotOf(active, Date.now()),
       pendingRequests: this.#projection.pendingRequests,
       queuedTurns: this.queue.turns,
       settings: this.lastSettings.current,

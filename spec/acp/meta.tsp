@@ -94,6 +94,7 @@ model AcpUpdateMeta {
 union AcpNotice {
   string,
   agentStarting: "agent.starting",
+  agentRetrying: "agent.retrying",
   contextRestored: "context.restored",
   filesSkipped: "files_skipped",
 }

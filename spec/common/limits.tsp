@@ -188,6 +188,9 @@ enum Limit {
   /** Maximum length of an answer of an `anthropic` model, unless the agent catalogue sets `outputTokens`. */
   @unit("tokens") modelOutput: 32000,
 
+  /** Time for which a model agent retries a request while the model's endpoint is overloaded or limits the rate of requests. */
+  @unit("ms") modelRetryTime: 600000,
+
   /** Time within which an agent must end a turn that is being stopped. After that, the agent is killed. */
   @unit("ms") agentStopTimeout: 5000,
 

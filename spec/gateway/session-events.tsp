@@ -83,6 +83,9 @@ model ActiveTurn {
 
   /** Text that the agent has written in this turn, up to `lastSeq`. */
   text: string;
+
+  /** Current wait for the agent's model, as reported by `agent.retrying`. Absent if the agent is not waiting. */
+  retry?: ModelRetry;
 }
 
 /** A question or permission request that waits for an answer. */

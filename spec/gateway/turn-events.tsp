@@ -603,6 +603,7 @@ union DurableEvent {
   UsageUpdated,
   FileChanged,
   AgentStarting,
+  AgentRetrying,
   QueueUpdated,
   FilesSkipped,
   ContextRestored,

@@ -2,6 +2,7 @@ import type { ModelMessage } from "ai";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { AgentState } from "./agent-state.ts";
 import { conversationText, shortenResults, splitConversation, unitsOf } from "./compaction.ts";
+import { ModelError } from "./model-client.ts";
 
 /** Share of the context at which a conversation is compacted. */
 const FULL = 0.7;
@@ -46,11 +47,6 @@ export class ContextWindow {
     this.#turns = turns;
     this.#prompt = [...turns.keys()].at(-1);
     this.#options = options;
-  }
-
-  /** Messages that begin turns. The last one begins the running turn. */
-  get prompts(): ModelMessage[] {
-    return [...this.#turns.keys()];
   }
 
   /** Records the tokens that the endpoint has counted for a request. */
@@ -99,7 +95,8 @@ export class ContextWindow {
       const summary = await ask(`${REQUEST}\n\n<conversation>\n${text}\n</conversation>`, signal);
       return summary.trim() === "" ? NO_SUMMARY : `${SUMMARY}\n${summary.trim()}`;
     } catch (error) {
-      if (signal.aborted) throw error;
+      // A later turn can still summarize the conversation once the endpoint accepts requests again.
+      if (signal.aborted || (error instanceof ModelError && error.limit !== undefined)) throw error;
       warn("summarizing a conversation failed", { reason: String(error) });
       return NO_SUMMARY;
     }

@@ -130,6 +130,49 @@ test("rejected content fails only its own turn, and does not open the circuit br
   expect(await client.runTurn(sessionId, "Forbidden words")).toMatchObject({ message: expect.stringContaining("was filtered") });
   expect(await client.runTurn(sessionId, "Other words")).toMatchObject({ finalText: "Hello" });
   expect(lastSent()).toMatch(/Never mind.*Other words/);
+  const before = endpoint.requests.length;
+  expect(await client.runTurn(sessionId, "More words")).toMatchObject({ finalText: "Hello" });
+  expect(endpoint.requests).toHaveLength(before + 1);
+});
+
+test("a turn waits beyond the silence limit, and its next request has the guidance and the text so far", async () => {
+  const replies: Reply[] = [
+    { status: 429, headers: { "retry-after": "3" }, body: '{"error":{"message":"Slow down."}}' },
+    { steps: [{ text: "Once " }, { call: "x", name: "read_file", input: "{}" }, { error: "Busy", type: "overloaded_error" }] },
+    { steps: [{ text: "upon a time." }] },
+  ];
+  const endpoint = await startEndpoint("anthropic", (_, index) => replies[index] ?? {});
+  // Loads the thread of the models, which may take longer than the silence limit.
+  const other = await startEndpoint("openai", () => ({ steps: [{ text: "OK" }] }));
+  const catalogue = new AgentCatalogue({
+    other: { runtime: "ensemble", api: "openai", url: other.url, model: "m" },
+    assistant: { runtime: "ensemble", api: "anthropic", url: endpoint.url, model: "m", silenceMs: 2500 },
+  });
+  const { client, sessionId } = await stage(endpoint.url, {}, { catalogue });
+  const otherId = await client.createSession("other", { name: "Named" });
+  await client.join(otherId);
+  await client.runTurn(otherId, "Hi");
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Tell" }, "ack");
+  expect(await client.next("agent.retrying")).toMatchObject({ reason: "rate_limited", message: "Slow down." });
+  await client.request({ type: "steer", sessionId, content: "A fairy tale" }, "ack");
+  expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_complete", finalText: "Once upon a time." });
+  expect(JSON.stringify(endpoint.requests.at(-1)?.body.messages)).toMatch(/Tell.*Once .*Continue exactly.*A fairy tale/);
+  expect(endpoint.requests).toHaveLength(3);
+  const events = client.eventsOf(sessionId);
+  checkLog(events);
+  expect(events).toContainEqual(expect.objectContaining({ type: "tool_error", message: expect.stringContaining("was not run") }));
+});
+
+test("overload does not open the circuit breaker, and a wait that cannot help fails the turn at once", async () => {
+  let reply: Reply = { status: 503, headers: { "retry-after": "3600" }, body: '{"error":{"message":"Maintenance."}}' };
+  const endpoint = await startEndpoint("openai", () => reply);
+  const { client, sessionId } = await stage(endpoint.url);
+  for (let turn = 0; turn < 6; turn++) {
+    expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringMatching(/in 60 min\. Reason: Maintenance/) });
+  }
+  reply = { status: 429, body: '{"error":{"message":"No credit.","code":"insufficient_quota"}}' };
+  expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringMatching(/quota.*Reason: No credit/) });
+  expect(endpoint.requests).toHaveLength(7);
 });
 
 test("/ready names a model whose endpoint has failed several times, and the gateway stays ready", async () => {

@@ -11,6 +11,7 @@ import { expectedUsage } from "./expected-usage.ts";
 import { instructionsFor } from "./instructions.ts";
 import type { ModelClient } from "./model-client.ts";
 import type { ModelEndpoint } from "./model-request.ts";
+import { RejectedContent } from "./rejected-content.ts";
 import { repositoryInstructions } from "./repository-instructions.ts";
 import { earlierMessages, promptMessage } from "./session-messages.ts";
 import type { ToolSet } from "./tool-set.ts";
@@ -114,14 +115,16 @@ export class EnsembleInstance implements AgentInstance {
     // MCP servers may take a minute to start.
     const tools = await Promise.race([this.#tools.list(), turn.cancelled]);
     if (tools === null) return { kind: "cancelled" };
-    const window = new ContextWindow(new Map([...earlier.turns, [prompt, earlier.lastSeq + 1]]), summary, {
+    const turns = new Map([...earlier.turns, [prompt, earlier.lastSeq + 1]]);
+    const window = new ContextWindow(turns, summary, {
       contextTokens,
       fixedUnits: this.#instructions().length + JSON.stringify(tools).length,
       state,
       ask: (question) => turn.answer(question),
       warn: context.warn,
     });
-    return turn.run([...(summary === undefined ? [] : [summary]), ...earlier.messages, prompt], window);
+    const rejected = new RejectedContent(state, entry.model, turns);
+    return turn.run([...(summary === undefined ? [] : [summary]), ...earlier.messages, prompt], window, rejected);
   }
 
   #instructions(): string {

@@ -16,12 +16,15 @@ export class ModelError extends AgentError {
   readonly isRejected: boolean;
   /** See `ModelFailure`. */
   readonly summary: string | undefined;
+  /** See `ModelFailure`. */
+  readonly limit: ModelFailure["limit"];
 
-  constructor({ isTooLong, isRejected, summary, ...failure }: ModelFailure) {
+  constructor({ isTooLong, isRejected, summary, limit, ...failure }: ModelFailure) {
     super(failure, { isSafe: true });
     this.isTooLong = isTooLong;
     this.isRejected = isRejected;
     this.summary = summary;
+    this.limit = limit;
   }
 }
 

@@ -1,8 +1,10 @@
-import { APICallError, RetryError, StreamProviderError } from "ai";
+import { APICallError, StreamProviderError } from "ai";
 import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
+import { endpointError } from "./endpoint-error.ts";
 import { RedirectError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
+import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
 import type { ModelFailure, ModelRequest } from "./model-request.ts";
 import { hasImages } from "./omissions.ts";
 import { blamesContent, FILTERED, mayBlameContent, reasonIn, TOO_LONG } from "./rejection.ts";
@@ -11,13 +13,17 @@ const SERVER_ERROR = 500;
 const REDACTED = "[redacted]";
 /** Statuses of a request that is invalid or too large. */
 const INVALID: ReadonlySet<number> = new Set([400, 413, 415, 422]);
+const LIMIT_FAILURES: Readonly<Record<EndpointLimit["reason"], readonly [ModelFailure["code"], string]>> = {
+  overloaded: ["AGENT_UNAVAILABLE", "The model's endpoint is overloaded or unavailable."],
+  rate_limited: ["AGENT_FAILED", "The model's endpoint has reached its rate limit."],
+  exhausted: ["AGENT_FAILED", "The request exceeds the quota of the model's endpoint. Check the plan and billing with the provider."],
+};
 
 /**
  * Converts the error of a request to a failure that people may read. It contains the endpoint's own words only if they cannot
- * quote the key. Pure.
+ * quote the key.
  */
-export function modelFailure(error: unknown, { endpoint, messages }: Pick<ModelRequest, "endpoint" | "messages">): ModelFailure {
-  const cause = RetryError.isInstance(error) ? error.lastError : error;
+export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelRequest, "endpoint" | "messages">): ModelFailure {
   if (cause instanceof SilenceError) {
     return failure("UPSTREAM_TIMEOUT", `The model's endpoint was silent for ${Math.round(cause.silenceMs / 1000)} s.`);
   }
@@ -30,6 +36,17 @@ export function modelFailure(error: unknown, { endpoint, messages }: Pick<ModelR
   const said = withoutKey(textOf(cause), endpoint.key);
   const rejection = (isRejected: boolean) => quoting("The model's endpoint rejects the request", said, isRejected);
   if (cause instanceof RejectionError) return rejection(true);
+  // Other bodies are pages of proxies, which do not help the user.
+  const hasReason = !APICallError.isInstance(cause) || reasonIn(parsedJson(cause.responseBody ?? "")) !== undefined;
+  const explained = (code: ModelFailure["code"], summary: string): ModelFailure => ({
+    ...failure(code, hasReason ? `${summary} Reason: ${said}` : summary),
+    summary,
+  });
+  const response = endpointError(cause);
+  const limit = response && endpointLimit(response, Date.now());
+  if (limit !== null) {
+    return { ...explained(...LIMIT_FAILURES[limit.reason]), limit: hasReason ? { ...limit, message: safeMessage(said) } : limit };
+  }
   if (!APICallError.isInstance(cause)) return quoting("The model's endpoint broke off its answer", said, blamesContent(said));
   const { statusCode: status } = cause;
   if (status === undefined) {
@@ -40,15 +57,8 @@ export function modelFailure(error: unknown, { endpoint, messages }: Pick<ModelR
     const remedy = endpoint.key === null ? "It requires a key: set `apiKey`." : "Check the key that `apiKey` names.";
     return failure("AGENT_UNAVAILABLE", `The model's endpoint does not accept the key. ${remedy}`);
   }
-  // Other bodies are pages of proxies, which do not help the user.
-  const reason = reasonIn(parsedJson(cause.responseBody ?? ""));
-  const explained = (code: ModelFailure["code"], summary: string): ModelFailure => ({
-    ...failure(code, reason === undefined ? summary : `${summary} Reason: ${said}`),
-    summary,
-  });
-  if (status === 429) return explained("AGENT_FAILED", "The model's endpoint has reached its rate limit or quota. Try again later.");
   if (status >= SERVER_ERROR) {
-    const isRejected = status === SERVER_ERROR && mayBlameContent(reason, hasImages(messages));
+    const isRejected = status === SERVER_ERROR && mayBlameContent(hasReason ? said : undefined, hasImages(messages));
     return { ...explained("AGENT_UNAVAILABLE", `The model's endpoint has failed with HTTP status ${status}.`), isRejected };
   }
   if (status >= 400) return rejection(INVALID.has(status) || blamesContent(said));

@@ -1,6 +1,7 @@
 import type { ModelMessage } from "ai";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import type { TurnFailure } from "../runtime/turn-outcome.ts";
+import type { EndpointLimit } from "./endpoint-limit.ts";
 import type { ToolCall, ToolDescription } from "./tool-set.ts";
 
 /** Address of a language model. */
@@ -57,6 +58,8 @@ export interface ModelFailure extends TurnFailure {
   readonly isRejected: boolean;
   /** The message without the endpoint's own words, for an endpoint that has failed or is limiting requests. */
   readonly summary?: string;
+  /** Set if the endpoint accepts no requests at present. `message` is its own explanation. */
+  readonly limit?: EndpointLimit & { readonly message?: string };
 }
 
 /** Message to the thread that sends requests. */

@@ -3,7 +3,8 @@ import { EndpointFetch } from "./endpoint-fetch.ts";
 import { modelFailure } from "./model-failure.ts";
 import type { ModelRequest, ToModelThread } from "./model-request.ts";
 import { Outbox } from "./outbox.ts";
-import { streamRequest } from "./stream-request.ts";
+import { type PartSink, streamRequest } from "./stream-request.ts";
+import { retryTransient } from "./transient-retry.ts";
 
 /** Sends the requests of all model agents, so that reading their answers does not delay the gateway's main thread. */
 
@@ -31,8 +32,9 @@ async function run(id: number, request: ModelRequest): Promise<void> {
   const cancelled = new AbortController();
   running.set(id, cancelled);
   const sink = outbox.open(id, cancelled.signal);
+  const send = (parts: PartSink) => streamRequest(request, fetches, parts, cancelled.signal);
   try {
-    sink.end({ answer: await streamRequest(request, fetches, sink, cancelled.signal) });
+    sink.end({ answer: await retryTransient(send, sink, cancelled.signal) });
   } catch (error) {
     sink.end({ failure: modelFailure(error, request) });
   } finally {

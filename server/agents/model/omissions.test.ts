@@ -21,7 +21,7 @@ const MESSAGES: readonly ModelMessage[] = [
   running,
 ];
 const CONTENTS = ["summary", "answered-image", "failed", "failed-image", "working", "tool-text", "dG9vbA==", "running-image"];
-const without = (omission: Omission) => omit(MESSAGES, [answered, failed, working, running], omission);
+const without = (omission: Omission) => omit(MESSAGES, [answered, failed, working, running], () => omission);
 
 test.each<[Omission, string[]]>([
   [{ images: "unanswered", unanswered: false }, ["failed-image", "dG9vbA=="]],

@@ -27,14 +27,21 @@ export function hasImages(messages: readonly ModelMessage[]): boolean {
 }
 
 /**
- * Applies an omission. Each tool call keeps its result, and unchanged messages keep their identity. Pure.
+ * Applies omissions. Each tool call keeps its result, and unchanged messages keep their identity. Pure.
  *
  * @param prompts messages that begin turns. The last one begins the running turn
+ * @param omissionOf returns the omission for the turn of a prompt; without a prompt, for the messages before the first turn
  */
-export function omit(messages: readonly ModelMessage[], prompts: readonly ModelMessage[], omission: Omission): readonly ModelMessage[] {
-  if (omission === NO_OMISSION) return messages;
-  const unanswered = unansweredInput(messages, new Set(prompts));
+export function omit(
+  messages: readonly ModelMessage[],
+  prompts: readonly ModelMessage[],
+  omissionOf: (prompt?: ModelMessage) => Omission,
+): readonly ModelMessage[] {
+  const starts = new Set(prompts);
+  const unanswered = unansweredInput(messages, starts);
+  let omission = omissionOf();
   return messages.flatMap((message) => {
+    if (starts.has(message)) omission = omissionOf(message);
     if (message === prompts.at(-1)) return [message];
     const position = unanswered.get(message);
     // Some chat templates require that user and assistant alternate.

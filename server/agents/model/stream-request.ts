@@ -3,6 +3,7 @@ import { type AssistantModelMessage, jsonSchema, type ModelMessage, streamText, 
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
+import { endpointLimit } from "./endpoint-limit.ts";
 import { languageModel } from "./language-model.ts";
 import type { ModelAnswer, ModelPart, ModelRequest } from "./model-request.ts";
 import { hasImages } from "./omissions.ts";
@@ -10,8 +11,6 @@ import { blamesContent, mayBlameContent, reasonIn } from "./rejection.ts";
 import { toolInput } from "./tool-input.ts";
 import type { ToolCall, ToolDescription } from "./tool-set.ts";
 
-/** Number of times that a request is repeated before any of its answer has arrived. More would delay the error by half a minute. */
-const RETRIES = 2;
 /** Node.js closes connections that are silent for longer. */
 const MAX_SILENCE_MS = 295_000;
 /** Marks the end of what Anthropic shall keep in its cache for the next request. */
@@ -48,8 +47,8 @@ export async function streamRequest(
     ...(instructions === "" ? {} : { instructions: { role: "system", content: instructions, providerOptions: CACHED } }),
     messages: withCacheMark(messages),
     tools: toolSetOf(tools),
-    maxRetries: RETRIES,
-    // A repeated answer would repeat text that people have seen.
+    // See `retryTransient` and `LimitWaits`.
+    maxRetries: 0,
     streamRetries: 0,
     abortSignal: signal,
     timeout: { firstChunkMs: silenceMs, chunkMs: silenceMs },
@@ -98,13 +97,18 @@ export async function streamRequest(
 }
 
 /**
- * Whether a response counts for the circuit breaker, which all sessions share. A failure that one conversation may have caused does not.
+ * Whether a response counts for the circuit breaker, which all sessions share. Overload does not, nor does a failure that one
+ * conversation may have caused.
  *
  * @throws RejectionError if the endpoint blames the content, so that the request is not retried
  */
 async function isOutage(response: Response, messages: readonly ModelMessage[]): Promise<boolean> {
-  if (response.status !== 500) return isServerError(response);
-  const reason = reasonIn(parsedJson(await response.clone().text()));
+  if (!isServerError(response)) return false;
+  const { status, headers } = response;
+  const body = await response.clone().text();
+  if (endpointLimit({ status, headers: Object.fromEntries(headers), body }, Date.now()) !== null) return false;
+  if (status !== 500) return true;
+  const reason = reasonIn(parsedJson(body));
   if (reason !== undefined && blamesContent(reason)) throw new RejectionError(reason);
   return !mayBlameContent(reason, hasImages(messages));
 }

@@ -3,10 +3,13 @@ import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { ContextWindow } from "./context-window.ts";
+import { LimitWaits } from "./limit-waits.ts";
 import { ModelError, type PartReader } from "./model-client.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
 import type { ModelAnswer, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
-import { NO_OMISSION, OMISSIONS, type Omission, omit } from "./omissions.ts";
+import { NO_OMISSION, OMISSIONS, type Omission } from "./omissions.ts";
+import { PartialAnswer } from "./partial-answer.ts";
+import type { RejectedContent } from "./rejected-content.ts";
 import type { ToolCall, ToolResult, ToolSet } from "./tool-set.ts";
 
 /** Maximum number of requests to the model in a turn. */
@@ -22,7 +25,13 @@ export interface TurnLoopOptions {
 }
 
 /** Keeps messages within the context of a model. See `ContextWindow`. */
-type MessageWindow = Pick<ContextWindow, "fit" | "sent" | "prompts">;
+type MessageWindow = Pick<ContextWindow, "fit" | "sent">;
+
+/** An answer, and the messages that it follows. */
+interface Exchange {
+  readonly messages: readonly ModelMessage[];
+  readonly answer: ModelAnswer;
+}
 
 /** A turn of a model agent: asks the model and runs the tools that it calls, until it answers without a call. */
 export class TurnLoop {
@@ -60,10 +69,10 @@ export class TurnLoop {
    * @param window keeps the messages within the context of the model
    * @throws AgentError if the model cannot answer
    */
-  async run(conversation: readonly ModelMessage[], window: MessageWindow): Promise<TurnOutcome> {
+  async run(conversation: readonly ModelMessage[], window: MessageWindow, rejected: RejectedContent): Promise<TurnOutcome> {
     let messages = [...conversation];
     for (let requests = 0; requests < MAX_REQUESTS; requests++) {
-      const asked = await this.#unlessCancelled(() => this.#askFitting(messages, window));
+      const asked = await this.#unlessCancelled(() => this.#askFitting(messages, window, rejected));
       if (asked === null) return { kind: "cancelled" };
       const { answer } = asked;
       messages = [...asked.messages, ...answer.messages];
@@ -84,52 +93,77 @@ export class TurnLoop {
   async answer(prompt: string): Promise<string> {
     const { output } = this.#options;
     const reader: PartReader = { read: () => output.text(""), ready: () => output.ready() };
-    const { messages } = await this.#send({ messages: [userMessage(prompt)], tools: [] }, reader);
+    const waits = new LimitWaits(output, this.#cancelled.signal);
+    const { messages } = await waits.run(() => this.#send({ messages: [userMessage(prompt)], tools: [] }, reader));
     return messages.map(textOf).join("");
   }
 
   /** Sends the messages, shortened if necessary. If the endpoint rejects them as too long, shortens them further and tries once more. */
-  async #askFitting(
-    messages: readonly ModelMessage[],
-    window: MessageWindow,
-  ): Promise<{ messages: readonly ModelMessage[]; answer: ModelAnswer }> {
+  async #askFitting(messages: readonly ModelMessage[], window: MessageWindow, rejected: RejectedContent): Promise<Exchange> {
     const { signal } = this.#cancelled;
     const fitting = await window.fit(messages, signal);
     try {
-      return { messages: fitting, answer: await this.#ask(fitting, window) };
+      return await this.#askWaiting(fitting, window, rejected);
     } catch (error) {
       if (!(error instanceof ModelError && error.isTooLong)) throw error;
       const shorter = await window.fit(fitting, signal, true);
       if (shorter === fitting) throw error;
-      return { messages: shorter, answer: await this.#ask(shorter, window) };
+      return this.#askWaiting(shorter, window, rejected);
     }
   }
 
+  /** Sends the messages. Waits while the endpoint accepts no requests, and adds the text so far and new guidance to the next attempt. */
+  async #askWaiting(messages: readonly ModelMessage[], window: MessageWindow, rejected: RejectedContent): Promise<Exchange> {
+    const { output } = this.#options;
+    const partial = new PartialAnswer();
+    let hasWaited = false;
+    const attempt = async () => {
+      const guidance = hasWaited ? this.#guidance.map((content) => userMessage(content)) : [];
+      const sent = [...messages, ...partial.continuation, ...guidance];
+      const answer = await this.#ask(sent, window, rejected, partial);
+      this.#guidance.splice(0, guidance.length);
+      return { messages: sent, answer };
+    };
+    return new LimitWaits(output, this.#cancelled.signal).run(attempt, () => {
+      hasWaited = true;
+      partial.failCalls(output);
+    });
+  }
+
   /** Sends the messages. While the endpoint rejects them, tries again without content that may be the cause. */
-  async #ask(messages: readonly ModelMessage[], window: MessageWindow): Promise<ModelAnswer> {
+  async #ask(
+    messages: readonly ModelMessage[],
+    window: MessageWindow,
+    rejected: RejectedContent,
+    partial: PartialAnswer,
+  ): Promise<ModelAnswer> {
     const { tools, output } = this.#options;
     let hasOutput = false;
     const reader: PartReader = {
       read: (parts) => {
         hasOutput = true;
-        for (const part of parts) this.#write(part);
+        for (const part of parts) {
+          partial.add(part);
+          this.#write(part);
+        }
       },
       ready: () => output.ready(),
     };
-    const rejected: (readonly ModelMessage[])[] = [];
+    const tried: (readonly ModelMessage[])[] = [];
     let rejection: unknown;
     for (const omission of [this.#omission, ...OMISSIONS]) {
-      const sent = omit(messages, window.prompts, omission);
-      if (rejected.some((earlier) => isDeepStrictEqual(earlier, sent))) continue;
+      const sent = rejected.omit(messages, omission);
+      if (tried.some((earlier) => isDeepStrictEqual(earlier, sent))) continue;
       try {
         const answer = await this.#send({ messages: sent, tools: await tools.list() }, reader);
+        if (omission !== this.#omission) await rejected.remember(omission);
         this.#omission = omission;
         window.sent(messages, answer.usage.inputTokens);
         return answer;
       } catch (error) {
         // A second answer would repeat text that users have seen.
         if (hasOutput || !(error instanceof ModelError && error.isRejected)) throw error;
-        rejected.push(sent);
+        tried.push(sent);
         rejection = error;
       }
     }

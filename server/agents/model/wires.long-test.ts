@@ -121,8 +121,8 @@ const FAILURES: readonly { does: string; reply: Reply | ReplyAfter; failure: obj
     reply: { status: 404, body: `{"error":{"message":"no model m for ${KEY}"}}` },
     failure: { code: "AGENT_FAILED", message: expect.stringContaining("no model m for [redacted]") },
   },
-  { does: "limits the rate", reply: { status: 429, headers: { "retry-after": "0" } }, failure: { code: "AGENT_FAILED" }, requests: 3 },
-  { does: "is overloaded", reply: { status: 503, headers: { "retry-after": "0" } }, failure: { code: "AGENT_UNAVAILABLE" }, requests: 3 },
+  { does: "limits the rate", reply: { status: 429, headers: { "retry-after": "0" } }, failure: { code: "AGENT_FAILED" } },
+  { does: "is overloaded", reply: { status: 503, headers: { "retry-after": "0" } }, failure: { code: "AGENT_UNAVAILABLE" } },
   {
     does: "explains its failure",
     reply: { status: 500, headers: { "retry-after": "0" }, body: `{"error":{"message":"no memory for ${KEY}"}}` },

@@ -39,6 +39,7 @@ type AgentEventType =
   | "sandbox.removed"
   | "plan.updated"
   | "usage.updated"
+  | "agent.retrying"
   | "context.restored";
 
 type WithoutTurn<T> = T extends unknown ? Omit<T, "turnId"> : never;
@@ -99,7 +100,8 @@ export interface TurnOutput {
   wroteFile(path: string): Promise<void>;
   /**
    * Resolves when the gateway is ready for more output. Throttles agents that are faster than the gateway. Await it after each
-   * `usage.updated`: the turn may have to reserve more credits, and is cancelled if there are none.
+   * `usage.updated`: the turn may have to reserve more credits, and is cancelled if there are none. Also await it after the wait that
+   * `agent.retrying` announces: the timeout for silent agents is suspended until then.
    *
    * @param next what the next request to the model may use; the turn reserves credits for it
    */

@@ -3,6 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError, type OpenRequest } from "../../core/security/restricted-fetch.ts";
+import { retryTime } from "../../core/util/retry-time.ts";
 
 /** Time in which an endpoint has to answer, in ms. */
 export const ANSWER_MS = 15_000;
@@ -107,13 +108,6 @@ function faultOf(status: number): string | null {
   if (status >= 200 && status < 300) return null;
   if (status >= 300 && status < 400) return `The endpoint redirects with status ${status}. Redirects are not followed.`;
   return `The endpoint answers with status ${status}.`;
-}
-
-/** Returns the time in a header `Retry-After`: seconds, or a date. */
-function retryTime(value: string | undefined, now: number): number | null {
-  if (value === undefined) return null;
-  const time = /^\d{1,9}$/.test(value) ? now + Number(value) * 1000 : Date.parse(value);
-  return Number.isNaN(time) ? null : time;
 }
 
 const CAUSES: Readonly<Record<string, string>> = {

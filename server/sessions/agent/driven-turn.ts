@@ -48,6 +48,8 @@ export class DrivenTurn implements TurnOutput {
   readonly #startTime = performance.now();
   /** Number of calls of `ready` that have not resolved. */
   #throttled = 0;
+  /** Whether the agent has announced a wait for its model, and has not called `ready` since. */
+  #isRetrying = false;
   #closed = false;
   #flooded = false;
 
@@ -67,9 +69,9 @@ export class DrivenTurn implements TurnOutput {
     this.#writer = options.secrets.isEmpty ? writer : new RedactedWriter(writer, options.secrets);
   }
 
-  /** Whether the agent is waiting for an answer of a user, or is not allowed to continue yet. */
+  /** Whether the agent is waiting for an answer of a user or for its model, or is not allowed to continue yet. */
   get isWaiting(): boolean {
-    return this.#openRequests.size > 0 || this.#throttled > 0;
+    return this.#openRequests.size > 0 || this.#throttled > 0 || this.#isRetrying;
   }
 
   text(text: string, detail?: TextDetail): void {
@@ -81,6 +83,7 @@ export class DrivenTurn implements TurnOutput {
   }
 
   emit(event: AgentEvent): void {
+    this.#isRetrying ||= event.type === "agent.retrying";
     if (this.#acceptsOutput()) this.#writer.emit(event);
   }
 
@@ -108,6 +111,7 @@ export class DrivenTurn implements TurnOutput {
   }
 
   async ready(next?: ModelUsage): Promise<void> {
+    this.#isRetrying = false;
     this.#throttled++;
     try {
       await this.#whenAllowed(next);

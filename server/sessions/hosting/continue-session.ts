@@ -20,10 +20,10 @@ export function continuedState(
 ): SessionState {
   const known = { ...state, settings: modes === null && options.length === 0 ? null : { modes, options }, commands };
   if (turn === null) return { ...known, isAgentWanted: state.status === "activating" };
-  const { startedAt, text, work, usage, requests } = turn;
+  const { usage, requests, guidance: _guidance, answers: _answers, ...progress } = turn;
   return {
     ...known,
-    active: { turn: turn.turn, phase: phaseOf(state, agent, turn), startedAt, text, work, usage: usage ?? NO_USAGE },
+    active: { ...progress, phase: phaseOf(state, agent, turn), usage: usage ?? NO_USAGE },
     requests: new Map(requests.map((request) => [request.requestId, request])),
   };
 }

@@ -1,5 +1,7 @@
 import type {
+  AgentRetrying,
   ApprovalResolved,
+  ModelRetry,
   QuestionAnswered,
   SessionState,
   Steered,
@@ -10,6 +12,7 @@ import type {
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Query } from "../history/history.ts";
+import { retryIn } from "../state/active-turn.ts";
 import { usageIn } from "../state/open-turn.ts";
 
 /** The part of a running turn that is not in `OpenTurn`, as its log has it. */
@@ -19,6 +22,8 @@ export interface RunningTurn {
   readonly startedAt: number;
   /** Text of the agent so far. */
   readonly text: string;
+  /** Latest wait for the model, which may be over. */
+  readonly retry?: ModelRetry;
   /** Null if the agent has not reported any. */
   readonly usage: TurnUsage | null;
   /** Guidance of users since the agent has received the prompt. */
@@ -32,9 +37,10 @@ const ACCEPTED = "SELECT body, position FROM turns WHERE turn_id = ?";
 const PIECES = "SELECT json ->> '$.text' AS text FROM events WHERE seq > ? AND type = 'text_delta' ORDER BY seq";
 const LATER = `
   SELECT json FROM events
-  WHERE seq > ? AND type IN ('usage.updated', 'steered', 'session_state', 'question_answered', 'approval_resolved') ORDER BY seq`;
+  WHERE seq > ? AND type IN ('usage.updated', 'steered', 'session_state', 'question_answered', 'approval_resolved', 'agent.retrying')
+  ORDER BY seq`;
 
-type Later = UsageUpdated | Steered | SessionState | QuestionAnswered | ApprovalResolved;
+type Later = UsageUpdated | Steered | SessionState | QuestionAnswered | ApprovalResolved | AgentRetrying;
 
 /** Reads the turn that runs at the end of a log. */
 export async function readRunningTurn(query: Query): Promise<RunningTurn> {
@@ -48,6 +54,7 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   const prompted = running === -1 ? later.length : running;
   const guidanceIn = (events: readonly Later[]) => events.flatMap((event) => (event.type === "steered" ? [event.content] : []));
   const used = later.findLast((event) => event.type === "usage.updated");
+  const retrying = later.findLast((event) => event.type === "agent.retrying");
   const turn: AcceptedTurn =
     accepted === undefined
       ? { turnId, text, userId, position: 0, ...(startedBy === undefined ? {} : { startedBy }) }
@@ -57,6 +64,7 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
     turn: { ...turn, text: [turn.text, ...guidanceIn(later.slice(0, prompted))].join("\n\n") },
     startedAt: ts,
     text: pieces.map((piece) => piece.text).join(""),
+    ...(retrying === undefined ? {} : { retry: retryIn(retrying) }),
     usage: used === undefined ? null : usageIn(used),
     guidance: guidanceIn(later.slice(prompted)),
     answers: new Map(later.flatMap(answerIn)),

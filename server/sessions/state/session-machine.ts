@@ -3,6 +3,7 @@ import type { AgentCommand } from "../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { retryIn } from "./active-turn.ts";
 import {
   abandonStart,
   activate,
@@ -211,6 +212,7 @@ function update(builder: StepBuilder, event: TurnEventBody): void {
   const work = trackWork(active.work, event);
   if (work !== active.work) builder.setActive({ work });
   if (event.type === "text_delta") builder.setActive({ text: active.text + event.text });
+  if (event.type === "agent.retrying") builder.setActive({ retry: retryIn(event) });
   if (event.type === "usage.updated") {
     const { type, turnId, creditsReserved, creditsSpent, ...usage } = event;
     builder.setActive({ usage });

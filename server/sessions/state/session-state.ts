@@ -2,7 +2,14 @@ import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import { SESSION_STATUS_MOVES } from "../../../generated/gateway/state-machines.ts";
-import type { AgentCommand, PermissionRequested, QuestionRequested, SessionStatus, TurnUsage } from "../../../generated/gateway/types.ts";
+import type {
+  AgentCommand,
+  ModelRetry,
+  PermissionRequested,
+  QuestionRequested,
+  SessionStatus,
+  TurnUsage,
+} from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
@@ -36,6 +43,8 @@ export interface ActiveTurn {
   readonly startedAt: number;
   /** Text of the agent so far. */
   readonly text: string;
+  /** Latest wait for the model, which may be over. */
+  readonly retry?: ModelRetry;
   readonly work: OpenWork;
   readonly usage: TurnUsage;
 }

@@ -19,6 +19,7 @@ import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { Note } from "./note.tsx";
 import { isQuiet } from "./quiet-turn.ts";
+import { RetryNote } from "./retry-note.tsx";
 import { QuietTool, Tool } from "./tool.tsx";
 import { partsOf, type TurnPart } from "./turn-parts.ts";
 
@@ -50,7 +51,7 @@ export const Turn = memo((properties: TurnProps) => {
 
 function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
   const parts = useMemo(() => partsOf(turn.items), [turn.items]);
-  const { start, end, earlierText, starting } = turn;
+  const { start, end, earlierText, starting, retry } = turn;
   const [more, setMore] = useState(0);
   // Drawing thousands of parts takes seconds. The first one changes rarely, so that nothing moves while the agent works.
   const first = Math.max(0, Math.floor(parts.length / PARTS_AT_ONCE) - 1 - more) * PARTS_AT_ONCE;
@@ -77,6 +78,7 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
           {text.agentStarts(starting.output)}
         </p>
       )}
+      {end === undefined && retry !== undefined && <RetryNote retry={retry} />}
       {end !== undefined && <End turn={turn} onRepeat={onRepeat} onRewind={onRewind} />}
     </article>
   );

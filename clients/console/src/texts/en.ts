@@ -132,6 +132,9 @@ export const text = {
   stopped: "Stopped",
   noAnswer: "No answer",
   agentStarts: (output: string | undefined) => (output === undefined ? "The agent is starting …" : `The agent is starting: ${output}`),
+  retryReasons: { overloaded: "The model is overloaded.", rate_limited: "The model's rate limit is reached." },
+  retryingIn: (time: string) => `Retrying in ${time}.`,
+  retryMessage: (message: string) => `Reason: ${message}`,
   guidanceBy: (name: string) => `Guidance by ${name}`,
   contextLost: "The agent was restarted and does not know the earlier conversation.",
   contextRetold: (messages: number) =>

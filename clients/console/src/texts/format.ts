@@ -24,6 +24,12 @@ export function duration(ms: number): string {
   return `${Math.floor(ms / HOUR)} h ${Math.floor((ms % HOUR) / MINUTE)} min`;
 }
 
+/** Formats a remaining time in whole seconds. */
+export function countdown(ms: number): string {
+  const seconds = Math.ceil(ms / SECOND);
+  return seconds * SECOND < MINUTE ? `${seconds} s` : duration(seconds * SECOND);
+}
+
 /** Formats the time since something happened, or its date if that was long ago. @param now Unix milliseconds, like `then` */
 export function ago(then: number, now: number): string {
   const passed = now - then;

@@ -3,6 +3,7 @@
 import type {
   Ack,
   ActivitySynced,
+  AgentRetrying,
   AgentStarting,
   ApprovalResolved,
   Authenticated,
@@ -130,6 +131,7 @@ export interface EventMap {
   file_changed: FileChanged;
   file_restored: FileRestored;
   files_skipped: FilesSkipped;
+  "agent.retrying": AgentRetrying;
   "agent.starting": AgentStarting;
   "context.restored": ContextRestored;
   history: History;
@@ -194,6 +196,7 @@ export type DurableEventMap = Pick<
   | "file_changed"
   | "file_restored"
   | "files_skipped"
+  | "agent.retrying"
   | "agent.starting"
   | "context.restored"
 >;

@@ -65,6 +65,8 @@ export interface ActiveTurn {
   startedAt: UnixMillis;
   /** Text that the agent has written in this turn, up to `lastSeq`. */
   text: string;
+  /** Current wait for the agent's model, as reported by `agent.retrying`. Absent if the agent is not waiting. */
+  retry?: ModelRetry;
 }
 
 /** A page of the tenant's sessions whose turn is running, queued or was interrupted, in the order of their IDs. */
@@ -164,6 +166,29 @@ export interface AgentPricing {
   cost?: Record<string, Decimal>;
   /** Credits for a turn about whose usage the agent reports nothing. Defaults to `reserve`. */
   unreported?: Decimal;
+}
+
+/**
+ * The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
+ * Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+ */
+export interface AgentRetrying {
+  type: "agent.retrying";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /**
+   * Cause of the wait.
+   * - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+   * - `rate_limited`: the agent's key has reached a rate limit.
+   */
+  reason: "overloaded" | "rate_limited";
+  /** Time at which the agent sends its request again, in Unix milliseconds. */
+  retryAt: UnixMillis;
+  /** Explanation given by the endpoint. Absent if it gave none. */
+  message?: ErrorMessage;
 }
 
 /** Modes, options and commands of a session's agent, as it last reported them. */
@@ -1124,7 +1149,7 @@ export interface DiffBlock {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | QueueUpdated | FilesSkipped | ContextRestored | FileRestored | SessionRewound;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | ContextRestored | FileRestored | SessionRewound;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -2884,6 +2909,20 @@ export interface MessagePage {
   items: HistoryMessage[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** A wait for a model whose endpoint accepts no requests at present. It ends at `retryAt`, or earlier if the turn ends. */
+export interface ModelRetry {
+  /**
+   * Cause of the wait.
+   * - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+   * - `rate_limited`: the agent's key has reached a rate limit.
+   */
+  reason: "overloaded" | "rate_limited";
+  /** Time at which the agent sends its request again, in Unix milliseconds. */
+  retryAt: UnixMillis;
+  /** Explanation given by the endpoint. Absent if it gave none. */
+  message?: ErrorMessage;
 }
 
 /** Tokens that a turn has used with one model. */

@@ -14,6 +14,7 @@ type EventWithoutItems = Extract<
       | "turn_stopped"
       | "turn_error"
       | "agent.starting"
+      | "agent.retrying"
       | "usage.updated"
       | "file_changed"
       | "plan.updated"

@@ -8,6 +8,7 @@ import type {
   FileRestored,
   FilesSkipped,
   Media,
+  ModelRetry,
   PendingRequest,
   PlanUpdated,
   QuestionAnswered,
@@ -97,6 +98,8 @@ export interface TurnView {
   readonly earlierText?: string;
   /** Latest report of an agent that is still starting. */
   readonly starting?: AgentStarting;
+  /** Latest wait for the model. It is over once `retryAt` has passed or the turn has ended. */
+  readonly retry?: ModelRetry;
   /** Everything that happened, in order. */
   readonly items: readonly TurnItem[];
   /** Files that the turn changed, in the order of their first change. */

@@ -22,6 +22,8 @@ export function turnChangeOf(event: DurableEvent): TurnChange | null {
       return { end: event };
     case "agent.starting":
       return { starting: event };
+    case "agent.retrying":
+      return { retry: event };
     case "usage.updated": {
       const { type: _type, sessionId: _sessionId, seq: _seq, ts: _ts, turnId: _turnId, ...usage } = event;
       return { usage };

@@ -9,6 +9,7 @@ import type {
 } from "../generated/types.ts";
 import { itemsOf } from "./event-items.ts";
 import { FileList } from "./file-list.ts";
+import { omitUndefined } from "./omit-undefined.ts";
 import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView } from "./session-view.ts";
 import { turnChangeOf } from "./turn-change.ts";
 import { TurnDraft } from "./turn-draft.ts";
@@ -238,9 +239,9 @@ function earlierTurn({ activeTurn, pendingRequests, replayFrom, lastSeq }: State
   const open = pendingRequests.filter(({ seq }) => isLive || seq < replayFrom);
   // Otherwise its first event may follow.
   if (activeTurn === null || !(isLive || open.length > 0)) return null;
-  const { turnId, startedAt, text } = activeTurn;
+  const { turnId, startedAt, text, retry } = activeTurn;
   const items = open.flatMap(itemsOf);
-  return { id: turnId, startedAt, ...(isLive && text !== "" ? { earlierText: text } : {}), items, files: [] };
+  return { id: turnId, startedAt, ...(isLive && text !== "" ? { earlierText: text } : {}), ...omitUndefined({ retry }), items, files: [] };
 }
 
 function openRequests(turn: TurnView | null): PendingRequest[] {

@@ -13,8 +13,8 @@ export type Step =
   | { readonly call: string; readonly name: string; readonly input: string }
   /** Waits for a promise. */
   | { readonly until: Promise<unknown> }
-  /** Reports an error within the answer. */
-  | { readonly error: string }
+  /** Reports an error within the answer. `type` is the provider's name for its kind. */
+  | { readonly error: string; readonly type?: string }
   /** Closes the connection. */
   | { readonly cut: true };
 
@@ -137,7 +137,7 @@ const openai: Wire = {
   step(step, index) {
     if ("text" in step) return chunk({ content: step.text });
     if ("thought" in step) return chunk({ reasoning_content: step.thought });
-    if ("error" in step) return event({ error: { message: step.error, type: "server_error" } });
+    if ("error" in step) return event({ error: { message: step.error, type: step.type ?? "server_error" } });
     const { call: id, name, input } = step;
     const half = Math.ceil(input.length / 2);
     return (
@@ -174,7 +174,7 @@ const anthropic: Wire = {
       ];
       return block(index, { type: "thinking", thinking: "", signature: "" }, deltas);
     }
-    if ("error" in step) return typed("error", { error: { type: "api_error", message: step.error } });
+    if ("error" in step) return typed("error", { error: { type: step.type ?? "api_error", message: step.error } });
     const { call: id, name, input } = step;
     const half = Math.ceil(input.length / 2);
     const deltas = [input.slice(0, half), input.slice(half)].map((json) => ({ type: "input_json_delta", partial_json: json }));

@@ -1,7 +1,7 @@
-import type { AgentStarting, ContextRestored, FilesSkipped } from "../../../../generated/gateway/types.ts";
+import type { AgentRetrying, AgentStarting, ContextRestored, FilesSkipped } from "../../../../generated/gateway/types.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
-export type NoticeEvent = AgentStarting | ContextRestored | FilesSkipped;
+export type NoticeEvent = AgentStarting | AgentRetrying | ContextRestored | FilesSkipped;
 
 /** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
 export function noticeOf(event: NoticeEvent): string | null {
@@ -10,11 +10,18 @@ export function noticeOf(event: NoticeEvent): string | null {
       return event.output === undefined
         ? `The agent is still starting (${Math.round(event.elapsedMs / 1000)} s).`
         : `The agent is starting: ${event.output}`;
+    case "agent.retrying":
+      return retryNotice(event);
     case "context.restored":
       return contextNotice(event);
     case "files_skipped":
       return `Changed files without a stored version: ${event.count} (${event.reason}).`;
   }
+}
+
+function retryNotice({ reason, retryAt, ts, message }: AgentRetrying): string {
+  const cause = reason === "overloaded" ? "The model is overloaded." : "The model's rate limit is reached.";
+  return `${cause} Retrying in ${Math.max(1, Math.round((retryAt - ts) / 1000))} s.${message === undefined ? "" : ` Reason: ${message}`}`;
 }
 
 function contextNotice({ how, messages, leftOut = 0, reason }: ContextRestored): string | null {

@@ -133,6 +133,11 @@ describe("notices", () => {
       restored({ how: "retold", messages: 3, leftOut: 2 }),
       "The agent was restarted. Messages of the earlier conversation that it knows: 3. Older messages that it does not know: 2.",
     ],
+    [
+      "a wait for the model",
+      { type: "agent.retrying", reason: "overloaded", retryAt: 0, message: "Busy." },
+      "The model is overloaded. Retrying in 1 s. Reason: Busy.",
+    ],
     ["skipped files", { type: "files_skipped", count: 7, reason: "storage" }, "Changed files without a stored version: 7 (storage)."],
   ])("%s is a thought that names its event", (_, body, notice) => {
     const updates = new SessionUpdates({ cwd: CWD });

@@ -97,6 +97,7 @@ export class SessionUpdates {
       case "commands.updated":
         return [commandsUpdate(event.commands)];
       case "agent.starting":
+      case "agent.retrying":
       case "context.restored":
       case "files_skipped":
         return this.#notice(event, messageId);
@@ -142,6 +143,6 @@ function metaOf(event: DurableEvent, isLast: boolean): Record<string, unknown> {
   if ("turnId" in event && event.turnId !== undefined) meta.turnId = event.turnId;
   if (event.type === "turn_started" || event.type === "steered") meta.userId = event.userId;
   if (event.type === "turn_started" && event.clientTurnId !== undefined) meta.clientTurnId = event.clientTurnId;
-  if (event.type === "agent.starting" || event.type === "context.restored" || event.type === "files_skipped") meta.notice = event.type;
+  if (["agent.starting", "agent.retrying", "context.restored", "files_skipped"].includes(event.type)) meta.notice = event.type;
   return { ...meta };
 }

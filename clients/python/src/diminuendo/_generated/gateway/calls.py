@@ -6,6 +6,7 @@ from typing import Literal, Mapping, TypeAlias, Union
 from .types import (
     Ack,
     ActivitySynced,
+    AgentRetrying,
     AgentStarting,
     ApprovalResolved,
     Authenticated,
@@ -169,6 +170,7 @@ EventType: TypeAlias = Literal[
     "file_changed",
     "file_restored",
     "files_skipped",
+    "agent.retrying",
     "agent.starting",
     "context.restored",
     "history",
@@ -226,6 +228,7 @@ DurableEventType: TypeAlias = Literal[
     "file_changed",
     "file_restored",
     "files_skipped",
+    "agent.retrying",
     "agent.starting",
     "context.restored",
 ]
@@ -285,6 +288,7 @@ ServerEvent: TypeAlias = Union[
     FileChanged,
     FileRestored,
     FilesSkipped,
+    AgentRetrying,
     AgentStarting,
     ContextRestored,
     History,
@@ -336,6 +340,7 @@ TurnEvent: TypeAlias = Union[
     UsageUpdated,
     FileChanged,
     FilesSkipped,
+    AgentRetrying,
     AgentStarting,
     ContextRestored,
 ]

@@ -180,6 +180,9 @@ MODEL_CONTEXT: Final = 128000
 MODEL_OUTPUT: Final = 32000
 """Maximum length of an answer of an `anthropic` model, unless the agent catalogue sets `outputTokens`. In tokens."""
 
+MODEL_RETRY_TIME: Final = 600000
+"""Time for which a model agent retries a request while the model's endpoint is overloaded or limits the rate of requests. In ms."""
+
 AGENT_STOP_TIMEOUT: Final = 5000
 """Time within which an agent must end a turn that is being stopped. After that, the agent is killed. In ms."""
 

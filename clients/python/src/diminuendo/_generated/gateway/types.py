@@ -192,6 +192,23 @@ ActiveHours = TypedDict(
 UnixMillis: TypeAlias = int
 """Unix time in milliseconds."""
 
+ErrorMessage: TypeAlias = str
+"""Human-readable error message. Never contains a stack trace, a server path or a secret."""
+
+
+class ModelRetry(TypedDict):
+    """A wait for a model whose endpoint accepts no requests at present. It ends at `retryAt`, or earlier if the turn ends."""
+
+    reason: Literal["overloaded", "rate_limited"]
+    """Cause of the wait.
+    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+    - `rate_limited`: the agent's key has reached a rate limit.
+    """
+    retryAt: UnixMillis
+    """Time at which the agent sends its request again, in Unix milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Explanation given by the endpoint. Absent if it gave none."""
+
 
 class ActiveTurn(TypedDict):
     """The running turn of a session."""
@@ -201,6 +218,8 @@ class ActiveTurn(TypedDict):
     """Start of the turn, in Unix milliseconds."""
     text: str
     """Text that the agent has written in this turn, up to `lastSeq`."""
+    retry: NotRequired[ModelRetry]
+    """Current wait for the agent's model, as reported by `agent.retrying`. Absent if the agent is not waiting."""
 
 
 SessionName: TypeAlias = str
@@ -263,9 +282,6 @@ RepositoryName: TypeAlias = str
 
 GitReference: TypeAlias = str
 """Name of a branch or tag."""
-
-ErrorMessage: TypeAlias = str
-"""Human-readable error message. Never contains a stack trace, a server path or a secret."""
 
 
 class SessionRepository(TypedDict):
@@ -662,6 +678,28 @@ class AgentPage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class AgentRetrying(TypedDict):
+    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
+    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+    """
+
+    type: Literal["agent.retrying"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    reason: Literal["overloaded", "rate_limited"]
+    """Cause of the wait.
+    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+    - `rate_limited`: the agent's key has reached a rate limit.
+    """
+    retryAt: UnixMillis
+    """Time at which the agent sends its request again, in Unix milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Explanation given by the endpoint. Absent if it gave none."""
 
 
 class SessionMode(TypedDict):
@@ -2725,6 +2763,7 @@ DurableEvent: TypeAlias = Union[
     UsageUpdated,
     FileChanged,
     AgentStarting,
+    AgentRetrying,
     QueueUpdated,
     FilesSkipped,
     ContextRestored,
