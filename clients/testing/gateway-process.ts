@@ -10,7 +10,16 @@ import { afterAll, onTestFinished } from "vitest";
 const ENTRY = fileURLToPath(new URL("../../server/test/fixtures/serve-with-parent.js", import.meta.url));
 
 /** Hides the keys of whoever runs the tests, which would add an agent. */
-const NO_MODELS = { ANTHROPIC_API_KEY: "", OPENAI_API_KEY: "", OLLAMA_HOST: "" };
+const NO_MODELS = {
+  ANTHROPIC_API_KEY: "",
+  OPENAI_API_KEY: "",
+  OLLAMA_HOST: "",
+  GEMINI_API_KEY: "",
+  GOOGLE_GENERATIVE_AI_API_KEY: "",
+  AZURE_OPENAI_API_KEY: "",
+  OPENROUTER_API_KEY: "",
+  ASSISTANT_MODEL: "",
+};
 
 /** A gateway in its own process, with its own data. */
 export class GatewayProcess {

@@ -1139,6 +1139,7 @@ export function serializeMedia(value: Media): string {
 export function serializeTurnUsage(value: TurnUsage): string {
   let json = "{\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + jsonNumber(value.cacheWriteTokens);
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelUsage).join(",")}]`;
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
   if (value.credits !== undefined) json += ",\"credits\":" + JSON.stringify(value.credits);
@@ -1200,6 +1201,7 @@ export function serializeSessionOption(value: SessionOption): string {
 export function serializeModelUsage(value: ModelUsage): string {
   let json = "{\"model\":" + JSON.stringify(value.model) + ",\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + jsonNumber(value.cacheWriteTokens);
   if (value.credits !== undefined) json += ",\"credits\":" + JSON.stringify(value.credits);
   if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
@@ -1319,6 +1321,7 @@ export function serializeSessionRepository(value: SessionRepository): string {
 export function serializeAgent(value: Agent): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"title\":" + JSON.stringify(value.title) + ",\"description\":" + JSON.stringify(value.description) + ",\"runtime\":\"" + value.runtime + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"isDefault\":" + value.isDefault;
   if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
+  if (value.models !== undefined) json += ",\"models\":" + (JSON.stringify(value.models) ?? "null");
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   return json + "}";
@@ -1600,6 +1603,7 @@ export function serializeAgentPricing(value: AgentPricing): string {
   if (value.turn !== undefined) json += ",\"turn\":" + JSON.stringify(value.turn);
   if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + JSON.stringify(value.cachedInputTokens);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + JSON.stringify(value.cacheWriteTokens);
   if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + JSON.stringify(value.outputTokens);
   if (value.models !== undefined) json += ",\"models\":" + jsonRecord(value.models, serializeTokenPricing);
   if (value.cost !== undefined) json += ",\"cost\":" + (JSON.stringify(value.cost) ?? "null");
@@ -1691,6 +1695,7 @@ export function serializeTokenPricing(value: TokenPricing): string {
   let json = "";
   if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + JSON.stringify(value.cachedInputTokens);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + JSON.stringify(value.cacheWriteTokens);
   if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + JSON.stringify(value.outputTokens);
   return `{${json.slice(1)}}`;
 }
@@ -1898,6 +1903,7 @@ function logSettingsUpdated(value: LogBody<SettingsUpdated>, head: string): stri
 function logUsageUpdated(value: LogBody<UsageUpdated>, head: string): string {
   let json = "{\"type\":\"usage.updated\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + jsonNumber(value.cacheWriteTokens);
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelUsage).join(",")}]`;
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
   if (value.creditsReserved !== undefined) json += ",\"creditsReserved\":" + JSON.stringify(value.creditsReserved);

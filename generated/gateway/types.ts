@@ -259,6 +259,8 @@ export interface Agent {
   isDefault: boolean;
   /** Name of the language model. Absent if the agent chooses it by itself. */
   model?: string;
+  /** Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice. */
+  models?: string[];
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;
   /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
@@ -317,6 +319,8 @@ export interface AgentPricing {
   inputTokens?: Decimal;
   /** Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens. */
   cachedInputTokens?: Decimal;
+  /** Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens. */
+  cacheWriteTokens?: Decimal;
   /** Credits for 1,000 output tokens. */
   outputTokens?: Decimal;
   /**
@@ -1611,22 +1615,43 @@ export interface EnsembleAgent {
    */
   outlivesGateway?: boolean;
   /**
-   * Protocol of the endpoint: `openai` for chat completions, which most providers and local servers offer, `anthropic`
-   * for Anthropic's messages, `ensemble` for an Ensemble gateway.
+   * Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests
+   * to its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an
+   * Ensemble gateway.
    */
-  api: "ensemble" | "openai" | "anthropic";
+  api: "ensemble" | "openai" | "openai-responses" | "anthropic" | "gemini" | "azure" | "openrouter" | "ollama" | "llama.cpp";
   /**
-   * Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Defaults to the provider's own address for
-   * `openai` and `anthropic`, and to `http://127.0.0.1:5180` for `ensemble`.
+   * Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to
+   * the usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.
    */
   url?: string;
   /** Name of the model, as the endpoint knows it. */
   model: string;
+  /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
+  deployment?: string;
+  /**
+   * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
+   * to `modelContext`.
+   */
+  contextTokens?: number;
+  /**
+   * Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the
+   * endpoint.
+   */
+  outputTokens?: number;
+  /** Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected. */
+  reasoningEffort?: ReasoningEffort;
+  /** Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`. */
+  models?: ModelChoice[];
   /**
    * Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is
    * sent.
    */
   apiKey?: string;
+  /** Further HTTP headers of each request, by name. */
+  headers?: Record<string, string>;
+  /** Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway. */
+  secretHeaders?: Record<string, CredentialName>;
   /**
    * Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the
    * session's MCP servers. Defaults to all of them. With an empty list, the agent only converses.
@@ -1634,13 +1659,6 @@ export interface EnsembleAgent {
   tools?: ("files" | "run" | "mcp")[];
   /** Instructions for the model, in addition to those of the gateway. */
   instructions?: string;
-  /** Maximum number of tokens that the model can process in one request. Defaults to `modelContext`. */
-  contextTokens?: number;
-  /**
-   * Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the
-   * endpoint.
-   */
-  outputTokens?: number;
   /**
    * Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those
    * sessions.
@@ -3571,6 +3589,28 @@ export interface MessagePage {
   nextCursor: Cursor | null;
 }
 
+/** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
+export interface ModelChoice {
+  /** Name of the model, as the endpoint knows it. */
+  model: string;
+  /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
+  deployment?: string;
+  /**
+   * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
+   * to `modelContext`.
+   */
+  contextTokens?: number;
+  /**
+   * Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the
+   * endpoint.
+   */
+  outputTokens?: number;
+  /** Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected. */
+  reasoningEffort?: ReasoningEffort;
+  /** Display name. Defaults to the name of the model. */
+  title?: string;
+}
+
 /** A wait for a model whose endpoint accepts no requests at present. It ends at `retryAt`, or earlier if the turn ends. */
 export interface ModelRetry {
   /**
@@ -3595,6 +3635,8 @@ export interface ModelUsage {
   outputTokens: Count;
   /** Number of the input tokens that were read from a cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
   /** Credits that these tokens were charged. Absent if they were not charged by themselves. */
   credits?: Decimal;
   /** Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. */
@@ -4399,6 +4441,9 @@ export interface Readiness {
   /** Results for the individual dependencies. */
   checks: DependencyCheck[];
 }
+
+/** Amount of reasoning that a model does before it answers. */
+export type ReasoningEffort = "none" | "minimal" | "low" | "medium" | "high" | "xhigh" | "max";
 
 /** A run of an automation. */
 export interface RecordedRun {
@@ -5950,6 +5995,8 @@ export interface TokenPricing {
   inputTokens?: Decimal;
   /** Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens. */
   cachedInputTokens?: Decimal;
+  /** Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens. */
+  cacheWriteTokens?: Decimal;
   /** Credits for 1,000 output tokens. */
   outputTokens?: Decimal;
 }
@@ -6310,6 +6357,8 @@ export interface TurnUsage {
   outputTokens: Count;
   /** Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
   /**
    * Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
    * requests of their subagents only here.
@@ -6449,6 +6498,8 @@ export interface UsageUpdated {
   outputTokens: Count;
   /** Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
   /** Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it. */
   models?: ModelUsage[];
   /** Cost so far. Absent if the agent reports none. */

@@ -1,6 +1,7 @@
 import { access, constants } from "node:fs/promises";
 import { delimiter, join, resolve } from "node:path";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
+import { secretNames } from "./secret-variables.ts";
 
 /** Place where an agent gets its keys and programs. */
 export interface AgentEnvironment {
@@ -18,11 +19,13 @@ export async function problemOf(entry: AgentConfig, { env, hasCredential }: Agen
   switch (entry.runtime) {
     case "acp":
       return (await isProgram(entry.command, env["PATH"] ?? "")) ? null : `There is no program ${entry.command} on the gateway's machine.`;
-    case "ensemble": {
-      const { apiKey } = entry;
-      if (apiKey === undefined || env[apiKey] || (await hasCredential(apiKey))) return null;
-      return `The key of its model is missing. Store the credential ${apiKey}, or set the variable ${apiKey} of the gateway.`;
-    }
+    case "ensemble":
+      for (const name of secretNames(entry)) {
+        if (env[name] || (await hasCredential(name))) continue;
+        const what = name === entry.apiKey ? "The key" : "A secret header";
+        return `${what} of its model is missing. Store the credential ${name}, or set the variable ${name} of the gateway.`;
+      }
+      return null;
     default:
       return null;
   }

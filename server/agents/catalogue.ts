@@ -1,14 +1,13 @@
-import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Agent, AgentConfig, AgentPricing } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, problemOf } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
-import { endpointUrl } from "./model/endpoint-url.ts";
 import { ModelClient } from "./model/model-client.ts";
-import { textOf, userMessage } from "./model/model-messages.ts";
+import { endpointOf, modelsOf } from "./model/model-entry.ts";
+import { addressOf } from "./model/providers.ts";
 import type { FirstTurn } from "./model/session-title.ts";
 import type { Podium } from "./podium/podium.ts";
-import { secretVariables } from "./secret-variables.ts";
+import { secretNames, secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
 
 /** Agents available without configuration. */
@@ -58,6 +57,7 @@ export class AgentCatalogue {
     const defaultType = this.defaultType();
     const agents = [...this.#entries].map(([agentType, entry]): Agent => {
       const { title = agentType, description = "", runtime, pricing } = entry;
+      const models = runtime === "ensemble" ? modelsOf(entry).map(({ model }) => model) : [];
       return {
         agentType,
         title,
@@ -66,6 +66,7 @@ export class AgentCatalogue {
         kind: runtime,
         isDefault: agentType === defaultType,
         ...(runtime === "ensemble" ? { model: entry.model } : {}),
+        ...(models.length > 1 ? { models } : {}),
         ...(pricing === undefined ? {} : { pricing }),
       };
     });
@@ -82,7 +83,7 @@ export class AgentCatalogue {
   modelEndpoints(): ModelEndpointState[] {
     return [...this.#entries].flatMap(([agentType, entry]) => {
       if (entry.runtime !== "ensemble") return [];
-      const url = endpointUrl(entry);
+      const { url } = addressOf(entry);
       return [{ agentType, url, isAvailable: () => !this.#models.unavailable.has(url) }];
     });
   }
@@ -104,23 +105,13 @@ export class AgentCatalogue {
     const own = this.#entries.get(agentType);
     const entry = own?.runtime === "ensemble" ? own : [...this.#entries.values()].find(isNaming);
     if (entry?.runtime !== "ensemble") return null;
-    const { api, model, apiKey } = entry;
-    const key = apiKey === undefined ? null : ((await keyOf(apiKey)) ?? process.env[apiKey] ?? null);
-    if (apiKey !== undefined && !key) return null;
+    const credentials = new Map<string, string | null>();
+    for (const name of secretNames(entry)) credentials.set(name, await keyOf(name));
+    if ([...credentials].some(([name, value]) => !(value ?? process.env[name]))) return null;
     // Loaded on demand, because it needs the library of the Agent Client Protocol.
-    const { TITLE_TOKENS, titleQuestion } = await import("./model/session-title.ts");
-    const { messages } = await this.#models.request(
-      {
-        endpoint: { api, url: endpointUrl(entry), model, key, silenceMs: LIMITS.agentSilence },
-        instructions: "",
-        messages: [userMessage(titleQuestion(turn))],
-        tools: [],
-        outputTokens: TITLE_TOKENS,
-      },
-      { read: () => undefined, ready: async () => undefined },
-      signal,
-    );
-    return messages.map(textOf).join("");
+    const { requestTitle } = await import("./model/session-title.ts");
+    const endpoint = endpointOf(entry, (name) => credentials.get(name));
+    return requestTitle(this.#models, endpoint, turn, signal);
   }
 
   /** Ends the thread that sends requests to models. */
@@ -164,6 +155,12 @@ export class AgentCatalogue {
     return (entry?.runtime === "ensemble" && entry.apiKey) || null;
   }
 
+  /** Returns the names of the credentials for the secret headers of an agent type's model. */
+  headerCredentials(agentType: string): string[] {
+    const entry = this.#entries.get(agentType);
+    return entry?.runtime === "ensemble" ? Object.values(entry.secretHeaders ?? {}) : [];
+  }
+
   /** Returns the secrets that an agent type has from its entry. */
   secrets(agentType: string): string[] {
     const entry = this.#entries.get(agentType);
@@ -172,7 +169,8 @@ export class AgentCatalogue {
 
   /** Returns the agent types that use a credential. */
   usersOf(credential: string): string[] {
-    const uses = (agentType: string) => this.credentials(agentType).includes(credential) || this.apiKey(agentType) === credential;
+    const uses = (agentType: string) =>
+      [...this.credentials(agentType), this.apiKey(agentType), ...this.headerCredentials(agentType)].includes(credential);
     return [...this.#entries.keys()].filter(uses);
   }
 

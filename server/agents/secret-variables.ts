@@ -1,9 +1,10 @@
-import type { AgentConfig } from "../../generated/gateway/types.ts";
+import type { AgentConfig, EnsembleAgent } from "../../generated/gateway/types.ts";
 
 type Variables = Readonly<NodeJS.ProcessEnv>;
 
 /** Names of variables with secrets, such as `OPENAI_API_KEY` and `AWS_ACCESS_KEY_ID`. */
 const SECRET_NAME = /(?:key|token|secret|password|passwd|credentials?|auth)(?:_id)?$/i;
+const SECRET_HEADER = /(?:authorization|cookie)$/i;
 
 /**
  * Returns the secrets that an agent has from its catalogue entry.
@@ -11,11 +12,26 @@ const SECRET_NAME = /(?:key|token|secret|password|passwd|credentials?|auth)(?:_i
  * @param gateway environment of the gateway
  */
 export function secretVariables(entry: AgentConfig, gateway: Variables): string[] {
-  if (entry.runtime === "ensemble") return entry.apiKey === undefined ? [] : valuesOf(gateway, [entry.apiKey]);
+  if (entry.runtime === "ensemble") return headerSecrets(entry, valuesOf(gateway, secretNames(entry)));
   if (entry.runtime !== "acp") return [];
   const { env = {}, passEnv = [] } = entry;
   const secret = (names: readonly string[]) => names.filter((name) => SECRET_NAME.test(name));
   return [...valuesOf(env, secret(Object.keys(env))), ...valuesOf(gateway, secret(passEnv))];
+}
+
+/** Returns the names of the credentials or variables that the requests of a model agent need. */
+export function secretNames({ apiKey, secretHeaders = {} }: EnsembleAgent): string[] {
+  return [...(apiKey === undefined ? [] : [apiKey]), ...Object.values(secretHeaders)];
+}
+
+/**
+ * Returns the secrets in the headers of a model agent, each also without a scheme such as `Bearer`.
+ *
+ * @param resolved values of the credentials or variables that the entry names
+ */
+export function headerSecrets({ headers = {} }: Pick<EnsembleAgent, "headers">, resolved: readonly string[]): string[] {
+  const names = Object.keys(headers).filter((name) => SECRET_NAME.test(name) || SECRET_HEADER.test(name));
+  return [...new Set([...resolved, ...valuesOf(headers, names)].flatMap((value) => [value, value.replace(/^(?:Bearer|Basic) +/i, "")]))];
 }
 
 function valuesOf(variables: Variables, names: readonly string[]): string[] {

@@ -1,5 +1,5 @@
 import type { AgentsFile, RoomsFile } from "../../generated/gateway/types.ts";
-import { ASSISTANT, assistantFor } from "../agents/default-assistant.ts";
+import { ASSISTANT, assistant } from "../agents/default-assistant.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
 import type { Logger } from "../core/observability/logger.ts";
 
@@ -8,11 +8,8 @@ import type { Logger } from "../core/observability/logger.ts";
  *
  * @param log receives a warning for each unknown field
  */
-export async function configuredAgents({ agentsFile, podium }: Config, log?: Pick<Logger, "warn">): Promise<AgentsFile> {
-  if (agentsFile === null) {
-    const assistant = assistantFor(process.env);
-    return assistant === null ? {} : { [ASSISTANT]: assistant };
-  }
+export async function configuredAgents({ agentsFile, podium, assistant: model }: Config, log?: Pick<Logger, "warn">): Promise<AgentsFile> {
+  if (agentsFile === null) return model === null ? {} : { [ASSISTANT]: assistant(model) };
   const { readAgentsFile } = await import("../agents/agents-file.ts");
   const agents = await readAgentsFile(agentsFile);
   const { unknownFieldsOf } = await import("../agents/unknown-fields.ts");

@@ -70,6 +70,13 @@ test.each<[string, Parameters<typeof turnCost>[0], Parameters<typeof turnCost>[1
     { ...tokens, cachedInputTokens: 600 },
     "1.38",
   ],
+  [
+    "cache writes have their own price",
+    { reserve: "1", inputTokens: "3", cachedInputTokens: "0", cacheWriteTokens: "4" },
+    { ...tokens, cachedInputTokens: 400, cacheWriteTokens: 500 },
+    "2.3",
+  ],
+  ["cache writes are input where they have no price", { reserve: "1", inputTokens: "3" }, { ...tokens, cacheWriteTokens: 9999 }, "3"],
   ["cached tokens are input where they have no price", { reserve: "1", inputTokens: "3" }, { ...tokens, cachedInputTokens: 600 }, "3"],
   [
     "not more tokens are cached than there are",

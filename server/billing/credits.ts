@@ -43,7 +43,12 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
 export function costsCredits(pricing: AgentPricing | undefined): boolean {
   if (pricing === undefined) return false;
   const { reserve, unreported = reserve, turn, cost = {}, models = {} } = pricing;
-  const ofTokens = [pricing, ...Object.values(models)].flatMap((one) => [one.inputTokens, one.cachedInputTokens, one.outputTokens]);
+  const ofTokens = [pricing, ...Object.values(models)].flatMap((one) => [
+    one.inputTokens,
+    one.cachedInputTokens,
+    one.cacheWriteTokens,
+    one.outputTokens,
+  ]);
   return [unreported, turn, ...Object.values(cost), ...ofTokens].some((price) => price !== undefined && toMicros(price) > 0);
 }
 
@@ -60,11 +65,16 @@ function pricingOf(pricing: AgentPricing, model: string): TokenPricing {
   return found;
 }
 
-function tokenCost(pricing: TokenPricing, usage: Pick<ModelUsage, "inputTokens" | "outputTokens" | "cachedInputTokens">): bigint {
-  const { inputTokens = "0", outputTokens = "0", cachedInputTokens = inputTokens } = pricing;
+function tokenCost(
+  pricing: TokenPricing,
+  usage: Pick<ModelUsage, "inputTokens" | "outputTokens" | "cachedInputTokens" | "cacheWriteTokens">,
+): bigint {
+  const { inputTokens = "0", outputTokens = "0", cachedInputTokens = inputTokens, cacheWriteTokens = inputTokens } = pricing;
   const cached = Math.min(usage.cachedInputTokens ?? 0, usage.inputTokens);
+  const written = Math.min(usage.cacheWriteTokens ?? 0, usage.inputTokens - cached);
   return (
-    perThousand(inputTokens, usage.inputTokens - cached) +
+    perThousand(inputTokens, usage.inputTokens - cached - written) +
+    perThousand(cacheWriteTokens, written) +
     perThousand(cachedInputTokens, cached) +
     perThousand(outputTokens, usage.outputTokens)
   );

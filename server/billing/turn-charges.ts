@@ -195,10 +195,12 @@ export class TurnCharges {
   /** Reserves what a request may cost. The balance has to cover its input, and as much as the largest request so far. */
   async #reserveFor(account: Account, { model, inputTokens, outputTokens }: ModelUsage): Promise<void> {
     const { credits } = this.#options;
-    const costWith = (output: number) => {
-      const tokens = { inputTokens, outputTokens: output };
+    const costOf = (output: number, cacheWriteTokens: number) => {
+      const tokens = { inputTokens, cacheWriteTokens, outputTokens: output };
       return credits.cost({ ...tokens, models: [{ model, ...tokens }] }).total - credits.cost(NO_TOKENS).total;
     };
+    // The provider may write all input to its cache, which can cost more than reading it.
+    const costWith = (output: number) => Math.max(costOf(output, 0), costOf(output, inputTokens));
     const spent = credits.cost(account.usage ?? NO_TOKENS).total;
     const least = spent + Math.max(costWith(0), account.largest);
     const total = Math.max(least, spent + costWith(outputTokens));

@@ -10,6 +10,9 @@ model TokenPricing {
   /** Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens. */
   cachedInputTokens?: Decimal;
 
+  /** Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens. */
+  cacheWriteTokens?: Decimal;
+
   /** Credits for 1,000 output tokens. */
   outputTokens?: Decimal = "0";
 }
@@ -137,49 +140,33 @@ model AcpAgent {
   authMethod?: string;
 }
 
-/** An agent that the gateway runs itself, with a language model behind an HTTP endpoint. */
-model EnsembleAgent {
-  ...OutlivingAgentEntry<"ensemble">;
+/** Amount of reasoning that a model does before it answers. */
+union ReasoningEffort {
+  "none",
+  "minimal",
+  "low",
+  "medium",
+  "high",
+  "xhigh",
+  "max",
+}
 
-  /**
-   * Protocol of the endpoint: `openai` for chat completions, which most providers and local servers offer, `anthropic`
-   * for Anthropic's messages, `ensemble` for an Ensemble gateway.
-   */
-  api: "ensemble" | "openai" | "anthropic";
-
-  /**
-   * Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Defaults to the provider's own address for
-   * `openai` and `anthropic`, and to `http://127.0.0.1:5180` for `ensemble`.
-   */
-  @pattern("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$")
-  @maxLength(2000)
-  url?: string;
-
+/** A language model and its settings. */
+alias ModelFields = {
   /** Name of the model, as the endpoint knows it. */
   @minLength(1)
   @maxLength(200)
   `model`: string;
 
-  /**
-   * Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is
-   * sent.
-   */
-  @pattern("^[A-Za-z_][A-Za-z0-9_]*$")
+  /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
+  @minLength(1)
   @maxLength(200)
-  apiKey?: string;
+  deployment?: string;
 
   /**
-   * Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the
-   * session's MCP servers. Defaults to all of them. With an empty list, the agent only converses.
+   * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
+   * to `modelContext`.
    */
-  @maxItems(3)
-  tools?: ("files" | "run" | "mcp")[];
-
-  /** Instructions for the model, in addition to those of the gateway. */
-  @maxLength(10000)
-  instructions?: string;
-
-  /** Maximum number of tokens that the model can process in one request. Defaults to `modelContext`. */
   @minValue(2000)
   @maxValue(100000000)
   contextTokens?: safeint;
@@ -191,6 +178,79 @@ model EnsembleAgent {
   @minValue(1)
   @maxValue(10000000)
   outputTokens?: safeint;
+
+  /** Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected. */
+  reasoningEffort?: ReasoningEffort;
+};
+
+/** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
+model ModelChoice {
+  ...ModelFields;
+
+  /** Display name. Defaults to the name of the model. */
+  @minLength(1)
+  @maxLength(200)
+  title?: string;
+}
+
+/** An agent that the gateway runs itself, with a language model behind an HTTP endpoint. */
+model EnsembleAgent {
+  ...OutlivingAgentEntry<"ensemble">;
+
+  /**
+   * Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests
+   * to its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an
+   * Ensemble gateway.
+   */
+  api:
+    | "ensemble"
+    | "openai"
+    | "openai-responses"
+    | "anthropic"
+    | "gemini"
+    | "azure"
+    | "openrouter"
+    | "ollama"
+    | "llama.cpp";
+
+  /**
+   * Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to
+   * the usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.
+   */
+  @pattern("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$")
+  @maxLength(2000)
+  url?: string;
+
+  ...ModelFields;
+
+  /** Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`. */
+  @maxItems(100)
+  models?: ModelChoice[];
+
+  /**
+   * Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is
+   * sent.
+   */
+  @pattern("^[A-Za-z_][A-Za-z0-9_]*$")
+  @maxLength(200)
+  apiKey?: string;
+
+  /** Further HTTP headers of each request, by name. */
+  headers?: Record<string>;
+
+  /** Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway. */
+  secretHeaders?: Record<CredentialName>;
+
+  /**
+   * Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the
+   * session's MCP servers. Defaults to all of them. With an empty list, the agent only converses.
+   */
+  @maxItems(3)
+  tools?: ("files" | "run" | "mcp")[];
+
+  /** Instructions for the model, in addition to those of the gateway. */
+  @maxLength(10000)
+  instructions?: string;
 
   /**
    * Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those
@@ -260,6 +320,9 @@ model Agent {
 
   /** Name of the language model. Absent if the agent chooses it by itself. */
   `model`?: string;
+
+  /** Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice. */
+  models?: string[];
 
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;

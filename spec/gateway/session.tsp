@@ -72,6 +72,9 @@ model TurnUsage {
   /** Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
 
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
+
   /**
    * Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
    * requests of their subagents only here.
@@ -104,6 +107,9 @@ model ModelUsage {
 
   /** Number of the input tokens that were read from a cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
 
   /** Credits that these tokens were charged. Absent if they were not charged by themselves. */
   credits?: Decimal;

@@ -516,6 +516,9 @@ model UsageUpdated {
   /** Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
 
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
+
   /** Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it. */
   @maxItems(50)
   models?: ModelUsage[];

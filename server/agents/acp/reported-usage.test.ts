@@ -27,8 +27,9 @@ test.each([
       inputTokens: 94_012,
       outputTokens: 300,
       cachedInputTokens: 90_000,
+      cacheWriteTokens: 4_000,
       models: [
-        { model: "claude-opus-5", inputTokens: 94_012, outputTokens: 300, cachedInputTokens: 90_000 },
+        { model: "claude-opus-5", inputTokens: 94_012, outputTokens: 300, cachedInputTokens: 90_000, cacheWriteTokens: 4_000 },
         { model: "claude-haiku-5", inputTokens: 500, outputTokens: 20, cachedInputTokens: 0 },
       ],
     },

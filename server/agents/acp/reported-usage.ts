@@ -12,6 +12,7 @@ export interface TokenCounts {
   readonly inputTokens: number;
   readonly outputTokens: number;
   readonly cachedInputTokens?: number;
+  readonly cacheWriteTokens?: number;
 }
 
 /** Tokens of one prompt. */
@@ -45,10 +46,12 @@ export function addReported(left: ReportedUsage | null, right: ReportedUsage): R
 
 function addCounts(left: TokenCounts, right: TokenCounts): TokenCounts {
   const isCachedKnown = left.cachedInputTokens !== undefined || right.cachedInputTokens !== undefined;
+  const cacheWriteTokens = sum(left.cacheWriteTokens ?? 0, right.cacheWriteTokens ?? 0);
   return {
     inputTokens: sum(left.inputTokens, right.inputTokens),
     outputTokens: sum(left.outputTokens, right.outputTokens),
     ...(isCachedKnown ? { cachedInputTokens: sum(left.cachedInputTokens ?? 0, right.cachedInputTokens ?? 0) } : {}),
+    ...(cacheWriteTokens === 0 ? {} : { cacheWriteTokens }),
   };
 }
 
@@ -70,6 +73,7 @@ function countsOf(reported: unknown, isReasoningApart = false): TokenCounts | un
     inputTokens,
     outputTokens: isReasoningApart || isCountedApart ? sum(output, reasoning) : output,
     ...(read === undefined ? {} : { cachedInputTokens: Math.min(read, inputTokens) }),
+    ...(written === 0 ? {} : { cacheWriteTokens: Math.min(written, inputTokens) }),
   };
 }
 

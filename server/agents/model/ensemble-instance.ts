@@ -1,4 +1,3 @@
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
@@ -10,7 +9,7 @@ import { createTools, TOOL_GROUPS } from "./create-tools.ts";
 import { expectedUsage } from "./expected-usage.ts";
 import { instructionsFor } from "./instructions.ts";
 import type { ModelClient } from "./model-client.ts";
-import type { ModelEndpoint } from "./model-request.ts";
+import type { ModelSelection } from "./model-selection.ts";
 import { RejectedContent } from "./rejected-content.ts";
 import { repositoryInstructions } from "./repository-instructions.ts";
 import { earlierMessages, promptMessage } from "./session-messages.ts";
@@ -23,7 +22,7 @@ const BYTES_PER_TOKEN = 8;
 
 export interface EnsembleInstanceOptions {
   readonly entry: EnsembleAgent;
-  readonly endpoint: ModelEndpoint;
+  readonly selection: ModelSelection;
   readonly models: ModelClient;
   readonly context: AgentContext;
   readonly state: AgentState;
@@ -49,8 +48,9 @@ export class EnsembleInstance implements AgentInstance {
     this.exited = promise;
     this.#exit = resolve;
     this.#options = options;
-    const { entry, context, root, state } = options;
-    const { tools: groups = TOOL_GROUPS, contextTokens = LIMITS.modelContext } = entry;
+    const { entry, context, root, state, selection } = options;
+    const { tools: groups = TOOL_GROUPS } = entry;
+    const contextTokens = selection.minContextTokens;
     const { tools, modes } = createTools({ context, root, groups, contextTokens, state });
     this.#tools = withoutSecrets(tools, new SecretValues(context.provisions.secrets));
     this.#modes = modes;
@@ -58,13 +58,15 @@ export class EnsembleInstance implements AgentInstance {
   }
 
   prompt(input: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
-    const { entry, endpoint, models } = this.#options;
+    const { selection, models } = this.#options;
+    // A turn keeps its model and effort, because signed reasoning is valid only for the model that wrote it.
+    const { endpoint, contextTokens, outputTokens } = selection.current;
     const turn = new TurnLoop({
       tools: this.#tools,
       output,
-      model: entry.model,
+      model: endpoint.model,
       request: async (part, reader, signal) => {
-        const request = { ...part, endpoint, instructions: this.#instructions(), outputTokens: entry.outputTokens ?? null };
+        const request = { ...part, endpoint, instructions: this.#instructions(), outputTokens };
         // Cancels the turn if its credits do not cover the request.
         await output.ready(expectedUsage(request));
         await whenNotHeld();
@@ -73,7 +75,7 @@ export class EnsembleInstance implements AgentInstance {
       },
     });
     this.#turn = turn;
-    const outcome = this.#run(turn, input, output);
+    const outcome = this.#run(turn, input, output, contextTokens);
     this.#running = outcome.catch(() => undefined);
     return outcome;
   }
@@ -91,6 +93,11 @@ export class EnsembleInstance implements AgentInstance {
     this.#reportSettings();
   }
 
+  async setOption(optionId: string, value: string | boolean): Promise<void> {
+    await this.#options.selection.set(optionId, value);
+    this.#reportSettings();
+  }
+
   async close(): Promise<void> {
     this.cancel();
     await this.#running;
@@ -104,14 +111,13 @@ export class EnsembleInstance implements AgentInstance {
     this.#exit(null);
   }
 
-  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
-    const { entry, context, root, state } = this.#options;
-    const { contextTokens = LIMITS.modelContext } = entry;
+  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput, contextTokens: number): Promise<TurnOutcome> {
+    const { context, root, state } = this.#options;
     const { text, seq } = state.fields.summary ?? { text: null, seq: 0 };
     const earlier = await earlierMessages(context.conversation, seq, contextTokens * BYTES_PER_TOKEN);
     const prompt = await promptMessage(input, root, output);
     const summary = text === null ? undefined : summaryMessage(text);
-    this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn), turn.cancelled])) ?? "";
+    this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
     // MCP servers may take a minute to start.
     const tools = await Promise.race([this.#tools.list(), turn.cancelled]);
     if (tools === null) return { kind: "cancelled" };
@@ -135,9 +141,9 @@ export class EnsembleInstance implements AgentInstance {
   }
 
   /** Reads `AGENTS.md`, unless the agent has no access to the workspace. */
-  async #readRepositoryInstructions(turn: TurnLoop): Promise<string> {
+  async #readRepositoryInstructions(turn: TurnLoop, contextTokens: number): Promise<string> {
     const { entry, context, root } = this.#options;
-    const { tools = TOOL_GROUPS, contextTokens = LIMITS.modelContext } = entry;
+    const { tools = TOOL_GROUPS } = entry;
     if (!tools.includes("files") && !tools.includes("run")) return "";
     const cancelled = new AbortController();
     void turn.cancelled.then(() => cancelled.abort());
@@ -146,8 +152,9 @@ export class EnsembleInstance implements AgentInstance {
   }
 
   #reportSettings(): void {
-    const { tools = TOOL_GROUPS } = this.#options.entry;
-    this.#options.context.settingsChanged({ modes: tools.length === 0 ? null : this.#modes.modes, options: [] });
+    const { entry, context, selection } = this.#options;
+    const { tools = TOOL_GROUPS } = entry;
+    context.settingsChanged({ modes: tools.length === 0 ? null : this.#modes.modes, options: selection.options });
   }
 }
 

@@ -1,13 +1,13 @@
 import { realpath } from "node:fs/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } from "../runtime/agent-runtime.ts";
 import { AgentState } from "./agent-state.ts";
-import { endpointUrl } from "./endpoint-url.ts";
 import { EnsembleInstance } from "./ensemble-instance.ts";
-import { type ModelClient, ModelError } from "./model-client.ts";
+import { type ModelClient, ModelError, NO_READER } from "./model-client.ts";
+import { endpointOf, modelsOf } from "./model-entry.ts";
 import { userMessage } from "./model-messages.ts";
-import type { ModelEndpoint, ModelRequest } from "./model-request.ts";
+import type { ModelRequest } from "./model-request.ts";
+import { ModelSelection } from "./model-selection.ts";
 
 /** Maximum length of the answer to a test. Some endpoints reject smaller values. */
 const CHECK_TOKENS = 16;
@@ -25,7 +25,7 @@ export class EnsembleRuntime implements AgentRuntime {
   async start(context: AgentContext): Promise<AgentInstance> {
     return new EnsembleInstance({
       entry: this.#entry,
-      endpoint: this.#endpoint(context),
+      selection: await this.#select(context),
       models: this.#models,
       context,
       state: await AgentState.load(context),
@@ -36,14 +36,14 @@ export class EnsembleRuntime implements AgentRuntime {
   /** Sends a short request to the model. */
   async check(context: AgentContext): Promise<void> {
     const request: ModelRequest = {
-      endpoint: this.#endpoint(context),
+      endpoint: (await this.#select(context)).current.endpoint,
       instructions: "",
       messages: [userMessage("Answer with OK.")],
       tools: [],
       outputTokens: CHECK_TOKENS,
     };
     try {
-      await this.#models.request(request, { read: () => undefined, ready: async () => undefined }, context.signal);
+      await this.#models.request(request, NO_READER, context.signal);
     } catch (error) {
       if (!(error instanceof ModelError) || error.summary === undefined) throw error;
       // The result of a check must not quote the endpoint: see `AgentCheck`.
@@ -51,16 +51,10 @@ export class EnsembleRuntime implements AgentRuntime {
     }
   }
 
-  #endpoint(context: AgentContext): ModelEndpoint {
-    const { api, model, silenceMs = LIMITS.agentSilence } = this.#entry;
-    return { api, url: endpointUrl(this.#entry), model, key: keyOf(this.#entry, context), silenceMs };
+  #select({ provisions: { apiKey, headerCredentials = {} } }: AgentContext): Promise<ModelSelection> {
+    const entry = this.#entry;
+    const credentials = new Map(Object.entries(headerCredentials));
+    const endpoint = endpointOf(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)));
+    return ModelSelection.create({ choices: modelsOf(entry), endpoint, traitsOf: (model) => this.#models.traits(model) });
   }
-}
-
-function keyOf({ apiKey }: EnsembleAgent, { provisions }: AgentContext): string | null {
-  if (apiKey === undefined) return null;
-  const key = provisions.apiKey ?? process.env[apiKey];
-  if (key) return key;
-  const message = `The key of the agent's model is missing. Store the credential ${apiKey}, or set this variable of the gateway.`;
-  throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
 }

@@ -1,34 +1,107 @@
-import { createAnthropic } from "@ai-sdk/anthropic";
-import { createOpenAICompatible } from "@ai-sdk/openai-compatible";
-import type { LanguageModel } from "ai";
+import { APICallError, defaultSettingsMiddleware, type LanguageModelMiddleware, wrapLanguageModel } from "ai";
 import { EnsembleLanguageModel } from "./ensemble-language-model.ts";
 import type { ModelEndpoint } from "./model-request.ts";
+import { PROVIDERS, type Provider } from "./providers.ts";
 
-/** Host whose newer models reject `max_tokens`. */
-const OPENAI_HOST = "api.openai.com";
+type Model = ReturnType<typeof wrapLanguageModel>;
+type ProviderOptions = NonNullable<Parameters<typeof defaultSettingsMiddleware>[0]["settings"]["providerOptions"]>;
 
-/**
- * Creates the client of an endpoint. Key and URL are always given, because the providers would otherwise read them from the
- * environment.
- */
-export function languageModel({ api, url, model, key }: ModelEndpoint, fetch: typeof globalThis.fetch): LanguageModel {
-  switch (api) {
-    case "anthropic":
-      return createAnthropic({ baseURL: url, apiKey: key ?? "none", fetch })(model);
-    case "openai":
-      return createOpenAICompatible({
-        name: "openai",
-        baseURL: url,
-        ...(key === null ? {} : { apiKey: key }),
-        includeUsage: true,
-        fetch,
-        ...(new URL(url).host === OPENAI_HOST ? { transformRequestBody: withCompletionTokens } : {}),
-      })(model);
-    case "ensemble":
-      return new EnsembleLanguageModel({ url, model, key, fetch });
-  }
+/** Arguments of a provider's client. Key and URL are always given, because the client would otherwise read them from the environment. */
+interface Connection {
+  readonly baseURL: string;
+  readonly apiKey: string;
+  readonly fetch: typeof globalThis.fetch;
 }
 
-function withCompletionTokens({ max_tokens: maxTokens, ...body }: Record<string, unknown>): Record<string, unknown> {
-  return maxTokens === undefined ? body : { ...body, max_completion_tokens: maxTokens };
+/** Statuses of a server that lacks an API. */
+const NO_SUCH_API: ReadonlySet<number | undefined> = new Set([404, 405, 501]);
+
+/** Base URLs of the servers that were found to have chat completions, but no Responses API. */
+const chatOnly = new Set<string>();
+
+/** Each package is loaded when its provider is first used. */
+const CLIENTS: Readonly<Record<Provider["client"], (endpoint: ModelEndpoint, connection: Connection) => Promise<Model>>> = {
+  async chat({ model }, connection) {
+    const { createOpenAICompatible } = await import("@ai-sdk/openai-compatible");
+    return createOpenAICompatible({ name: "openai", includeUsage: true, ...connection })(model);
+  },
+  async responses(endpoint, connection) {
+    const { createOpenAI, openaiModelCapabilities } = await import("@ai-sdk/openai");
+    const openai = createOpenAI(connection);
+    const { chat, responses } = openaiModelCapabilities(endpoint.model)?.endpoints ?? {};
+    if (chat !== undefined && responses === undefined) return openai.chat(endpoint.model);
+    const model = withOptions(openai.responses(endpoint.model), { openai: responsesOptions(endpoint) });
+    return wrapLanguageModel({ model, middleware: chatFallback(endpoint, connection) });
+  },
+  async azure(endpoint, connection) {
+    const { createAzure } = await import("@ai-sdk/azure");
+    const { model, deployment = model } = endpoint;
+    return withOptions(createAzure(connection).responses(deployment, { modelId: model }), { azure: responsesOptions(endpoint) });
+  },
+  async anthropic({ model }, connection) {
+    const { createAnthropic } = await import("@ai-sdk/anthropic");
+    return createAnthropic(connection)(model);
+  },
+  async gemini({ model, reasoningEffort }, connection) {
+    const { createGoogle, googleModelCapabilities } = await import("@ai-sdk/google");
+    const known = googleModelCapabilities(model)?.endpoints.generateContent?.capabilities.reasoning;
+    // Models that do not reason reject the option.
+    const reasons = reasoningEffort !== undefined || known?.support === true;
+    return withOptions(createGoogle(connection)(model), reasons ? { google: { thinkingConfig: { includeThoughts: true } } } : {});
+  },
+  async openrouter({ model, reasoningEffort: effort }, connection) {
+    const { createOpenRouter } = await import("@openrouter/ai-sdk-provider");
+    // Without `require_parameters`, OpenRouter drops the effort for a model that cannot honour it.
+    const extraBody = effort === undefined ? {} : { reasoning: { effort }, provider: { require_parameters: true } };
+    return createOpenRouter({ ...connection, compatibility: "strict", extraBody }).chat(model);
+  },
+  ensemble: async ({ url, model, key }, { fetch }) => new EnsembleLanguageModel({ url, model, key, fetch }),
+};
+
+/** Creates the client of an endpoint, which applies the endpoint's headers and reasoning effort to each request. */
+export async function languageModel(endpoint: ModelEndpoint, fetch: typeof globalThis.fetch): Promise<Model> {
+  const { api, url, key, reasoningEffort: reasoning } = endpoint;
+  const connection = { baseURL: url, apiKey: key ?? "none", fetch: withHeaders(endpoint, fetch) };
+  const model = await CLIENTS[PROVIDERS[api].client](endpoint, connection);
+  if (reasoning === undefined) return model;
+  return wrapLanguageModel({ model, middleware: { transformParams: async ({ params }) => ({ ...params, reasoning }) } });
+}
+
+/** Returns a function like `fetch` that sends the endpoint's own headers, and no key if it has none. */
+export function withHeaders({ api, key, headers = {} }: ModelEndpoint, fetch: typeof globalThis.fetch): typeof globalThis.fetch {
+  return async (input, init) => {
+    const sent = new Headers(init?.headers);
+    if (key === null) sent.delete(PROVIDERS[api].keyHeader);
+    for (const [name, value] of Object.entries(headers)) sent.set(name, value);
+    return fetch(input, { ...init, headers: sent });
+  };
+}
+
+function withOptions(model: Model, providerOptions: ProviderOptions): Model {
+  return wrapLanguageModel({ model, middleware: defaultSettingsMiddleware({ settings: { providerOptions } }) });
+}
+
+/** Returns the options of the Responses API. The provider stores nothing: reasoning returns to it in encrypted form. */
+function responsesOptions({ reasoningEffort }: ModelEndpoint): ProviderOptions[string] {
+  if (reasoningEffort === undefined) return { store: false };
+  // Without `forceReasoning`, the client drops the effort for a model that it does not know.
+  return { store: false, reasoningEffort, forceReasoning: true, ...(reasoningEffort === "none" ? {} : { reasoningSummary: "auto" }) };
+}
+
+/** Sends requests as chat completions to a server that has no Responses API. */
+function chatFallback(endpoint: ModelEndpoint, connection: Connection): LanguageModelMiddleware {
+  return {
+    async wrapStream({ doStream, params }) {
+      if (!chatOnly.has(endpoint.url)) {
+        try {
+          return await doStream();
+        } catch (error) {
+          if (!APICallError.isInstance(error) || !NO_SUCH_API.has(error.statusCode) || /model/i.test(error.message)) throw error;
+        }
+      }
+      const result = await (await CLIENTS.chat(endpoint, connection)).doStream(params);
+      chatOnly.add(endpoint.url);
+      return result;
+    },
+  };
 }

@@ -1,7 +1,18 @@
 import { Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
-import type { FromModelThread, ModelAnswer, ModelEnd, ModelFailure, ModelPart, ModelRequest, ToModelThread } from "./model-request.ts";
+import type {
+  FromModelThread,
+  ModelAnswer,
+  ModelEnd,
+  ModelEndpoint,
+  ModelFailure,
+  ModelPart,
+  ModelRequest,
+  ModelTraits,
+  ToModelThread,
+} from "./model-request.ts";
+import { PROVIDERS } from "./providers.ts";
 
 const ENTRY = new URL("../../core/storage/thread-entry.js", import.meta.url);
 const MODULE = new URL("./model.worker.ts", import.meta.url);
@@ -36,6 +47,9 @@ export interface PartReader {
   ready(): Promise<void>;
 }
 
+/** Discards the parts of an answer. */
+export const NO_READER: PartReader = { read: () => undefined, ready: async () => undefined };
+
 interface PendingRequest {
   readonly reader: PartReader;
   /** Processed text that was not reported to the thread. */
@@ -62,7 +76,20 @@ export class ModelClient {
   async request(request: ModelRequest, reader: PartReader, signal: AbortSignal): Promise<ModelAnswer> {
     const send = (id: number) => this.#post({ type: "request", id, request });
     const cancellation = { signal, send: (id: number) => this.#post({ type: "cancel", id }) };
-    const end = await this.#pending.call<ModelEnd>({ reader, units: 0 }, send, cancellation);
+    const end = await this.#pending.call<ModelEnd<ModelAnswer>>({ reader, units: 0 }, send, cancellation);
+    if ("failure" in end) throw new ModelError(end.failure);
+    return end.answer;
+  }
+
+  /**
+   * Returns what the provider knows about a model. The thread finds it out, because that loads the provider's package.
+   *
+   * @throws ModelError if the thread exits
+   */
+  async traits(endpoint: ModelEndpoint): Promise<ModelTraits> {
+    if (PROVIDERS[endpoint.api].traits === undefined) return { efforts: null, contextTokens: null };
+    const send = (id: number) => this.#post({ type: "traits", id, endpoint });
+    const end = await this.#pending.call<ModelEnd<ModelTraits>>({ reader: NO_READER, units: 0 }, send);
     if ("failure" in end) throw new ModelError(end.failure);
     return end.answer;
   }

@@ -33,7 +33,7 @@ export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelR
   if (cause instanceof BrokenCircuitError) {
     return failure("AGENT_UNAVAILABLE", "The model's endpoint has failed several times in a row. Try again in a few seconds.");
   }
-  const said = withoutKey(textOf(cause), endpoint.key);
+  const said = [endpoint.key, ...(endpoint.secrets ?? [])].reduce(withoutKey, textOf(cause));
   const rejection = (isRejected: boolean) => quoting("The model's endpoint rejects the request", said, isRejected);
   if (cause instanceof RejectionError) return rejection(true);
   // Other bodies are pages of proxies, which do not help the user.

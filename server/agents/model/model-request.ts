@@ -1,5 +1,5 @@
 import type { ModelMessage } from "ai";
-import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import type { EnsembleAgent, ReasoningEffort } from "../../../generated/gateway/types.ts";
 import type { TurnFailure } from "../runtime/turn-outcome.ts";
 import type { EndpointLimit } from "./endpoint-limit.ts";
 import type { ToolCall, ToolDescription } from "./tool-set.ts";
@@ -12,8 +12,24 @@ export interface ModelEndpoint {
   readonly model: string;
   /** Null if the endpoint needs no key. */
   readonly key: string | null;
+  /** Name by which requests address the model, if that is not `model`. */
+  readonly deployment?: string | undefined;
+  /** Absent for the provider's default. */
+  readonly reasoningEffort?: ReasoningEffort | undefined;
+  /** Further headers of each request. */
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Values in `headers` that no error may quote. */
+  readonly secrets?: readonly string[];
   /** Maximum time without any data from the endpoint, in ms. */
   readonly silenceMs: number;
+}
+
+/** Facts about a model that its provider knows. */
+export interface ModelTraits {
+  /** Reasoning efforts that the model supports, lowest first; null if they are not known. */
+  readonly efforts: readonly ReasoningEffort[] | null;
+  /** Null if it is not known. */
+  readonly contextTokens: number | null;
 }
 
 /** A request to a language model. It can be sent to another thread. */
@@ -38,6 +54,8 @@ export interface ModelUsage {
   readonly inputTokens: number;
   /** Input tokens that the endpoint has read from its cache. */
   readonly cachedInputTokens: number;
+  /** Input tokens that the endpoint has written to its cache. Absent if there are none. */
+  readonly cacheWriteTokens?: number;
   readonly outputTokens: number;
 }
 
@@ -65,12 +83,13 @@ export interface ModelFailure extends TurnFailure {
 /** Message to the thread that sends requests. */
 export type ToModelThread =
   | { readonly type: "request"; readonly id: number; readonly request: ModelRequest }
+  | { readonly type: "traits"; readonly id: number; readonly endpoint: ModelEndpoint }
   | { readonly type: "cancel"; readonly id: number }
   /** Parts of this many characters were processed. */
   | { readonly type: "taken"; readonly id: number; readonly units: number };
 
 /** End of a request. */
-export type ModelEnd = { readonly answer: ModelAnswer } | { readonly failure: ModelFailure };
+export type ModelEnd<Answer = ModelAnswer | ModelTraits> = { readonly answer: Answer } | { readonly failure: ModelFailure };
 
 /** Everything that has happened in the thread since its last message. */
 export interface FromModelThread {

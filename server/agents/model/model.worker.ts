@@ -2,11 +2,15 @@ import { parentPort } from "node:worker_threads";
 import { EndpointFetch } from "./endpoint-fetch.ts";
 import { modelFailure } from "./model-failure.ts";
 import type { ModelRequest, ToModelThread } from "./model-request.ts";
+import { modelTraits } from "./model-traits.ts";
 import { Outbox } from "./outbox.ts";
 import { type PartSink, streamRequest } from "./stream-request.ts";
 import { retryTransient } from "./transient-retry.ts";
 
 /** Sends the requests of all model agents, so that reading their answers does not delay the gateway's main thread. */
+
+// The warnings of the AI SDK go to standard error, and may quote the conversation.
+globalThis.AI_SDK_LOG_WARNINGS = false;
 
 const port = parentPort;
 if (port === null) throw new Error("This module runs in a worker thread.");
@@ -18,6 +22,9 @@ port.on("message", (message: ToModelThread) => {
   switch (message.type) {
     case "request":
       void run(message.id, message.request);
+      break;
+    case "traits":
+      void modelTraits(message.endpoint).then((answer) => outbox.open(message.id, new AbortController().signal).end({ answer }));
       break;
     case "cancel":
       running.get(message.id)?.abort();

@@ -1,10 +1,15 @@
+import { type ModelClient, NO_READER } from "./model-client.ts";
+import { textOf, userMessage } from "./model-messages.ts";
+import type { ModelEndpoint } from "./model-request.ts";
 import { startOf } from "./tools/result-text.ts";
 
 /** Maximum length of the prompt and of the answer that a model reads to name a session, in UTF-16 units. */
 const READ_UNITS = 2_000;
 
 /** Maximum length of a title, in tokens. */
-export const TITLE_TOKENS = 20;
+const TITLE_TOKENS = 20;
+/** Tokens that a model may spend on reasoning before it writes a title. */
+const REASONING_TOKENS = 1_000;
 
 /** The first turn of a session. */
 export interface FirstTurn {
@@ -12,8 +17,25 @@ export interface FirstTurn {
   readonly answer: string;
 }
 
-/** Returns the question by which a model names a session. */
-export function titleQuestion({ prompt, answer }: FirstTurn): string {
+/**
+ * Asks a model to name a session, with as little reasoning as it allows.
+ *
+ * @throws ModelError
+ */
+export async function requestTitle(models: ModelClient, endpoint: ModelEndpoint, turn: FirstTurn, signal: AbortSignal): Promise<string> {
+  const reasoningEffort = (await models.traits(endpoint)).efforts?.[0];
+  const request = {
+    endpoint: { ...endpoint, reasoningEffort },
+    instructions: "",
+    messages: [userMessage(titleQuestion(turn))],
+    tools: [],
+    outputTokens: TITLE_TOKENS + (reasoningEffort === undefined || reasoningEffort === "none" ? 0 : REASONING_TOKENS),
+  };
+  const { messages } = await models.request(request, NO_READER, signal);
+  return messages.map(textOf).join("");
+}
+
+function titleQuestion({ prompt, answer }: FirstTurn): string {
   const turn = `<prompt>\n${startOf(prompt, READ_UNITS)}\n</prompt>\n<answer>\n${startOf(answer, READ_UNITS)}\n</answer>`;
   return `Name the conversation below in its own language, in 2 to 6 words. Write the name only.\n\n${turn}`;
 }

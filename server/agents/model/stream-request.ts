@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { type AssistantModelMessage, jsonSchema, type ModelMessage, streamText, type ToolSet, tool } from "ai";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
 import { endpointLimit } from "./endpoint-limit.ts";
 import { languageModel } from "./language-model.ts";
 import type { ModelAnswer, ModelPart, ModelRequest } from "./model-request.ts";
 import { hasImages } from "./omissions.ts";
+import { PROVIDERS } from "./providers.ts";
 import { blamesContent, mayBlameContent, reasonIn } from "./rejection.ts";
 import { toolInput } from "./tool-input.ts";
 import type { ToolCall, ToolDescription } from "./tool-set.ts";
@@ -37,10 +37,9 @@ export async function streamRequest(
 ): Promise<ModelAnswer> {
   const { api, url } = endpoint;
   const silenceMs = Math.min(endpoint.silenceMs, MAX_SILENCE_MS);
-  // Anthropic requires a limit. Its client library assumes a low one for models that it does not know.
-  const maxOutputTokens = outputTokens ?? (api === "anthropic" ? LIMITS.modelOutput : undefined);
+  const maxOutputTokens = outputTokens ?? PROVIDERS[api].outputTokens;
   const result = streamText({
-    model: languageModel(
+    model: await languageModel(
       endpoint,
       fetches.of(url, silenceMs, (response) => isOutage(response, messages)),
     ),
@@ -91,6 +90,7 @@ export async function streamRequest(
     usage: {
       inputTokens: usage.inputTokens ?? 0,
       cachedInputTokens: usage.inputTokenDetails.cacheReadTokens ?? 0,
+      ...(usage.inputTokenDetails.cacheWriteTokens ? { cacheWriteTokens: usage.inputTokenDetails.cacheWriteTokens } : {}),
       outputTokens: usage.outputTokens ?? 0,
     },
   };

@@ -209,9 +209,11 @@ export class TurnLoop {
 
   #count(usage: ModelUsage): void {
     const { inputTokens, cachedInputTokens, outputTokens } = this.#usage;
+    const cacheWriteTokens = (this.#usage.cacheWriteTokens ?? 0) + (usage.cacheWriteTokens ?? 0);
     this.#usage = {
       inputTokens: inputTokens + usage.inputTokens,
       cachedInputTokens: cachedInputTokens + usage.cachedInputTokens,
+      ...(cacheWriteTokens === 0 ? {} : { cacheWriteTokens }),
       outputTokens: outputTokens + usage.outputTokens,
     };
     const { output, model } = this.#options;

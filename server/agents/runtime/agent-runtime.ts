@@ -114,6 +114,8 @@ export interface AgentProvisions {
   readonly environment: Readonly<Record<string, string>>;
   /** The tenant's own key for the agent's model; null if it has none. */
   readonly apiKey: string | null;
+  /** The tenant's own credentials for the secret headers of the agent's model, by name. */
+  readonly headerCredentials?: Readonly<Record<string, string>> | undefined;
   /** Values that clients and logs must never see, also if the agent prints them. */
   readonly secrets: readonly string[];
   /** Instructions for the agent, which users do not see. Empty if there are none. */

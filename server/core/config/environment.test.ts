@@ -79,6 +79,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     agentsFile: null,
     podium: null,
     roomsFile: null,
+    assistant: null,
     ollamaUrl: null,
     embedding: null,
     encryptionKeys: [],
@@ -167,7 +168,12 @@ test.each<[Env, Partial<Config>]>([
   [{ OLLAMA_HOST: "0.0.0.0:9000" }, { ollamaUrl: "http://127.0.0.1:9000" }],
   [{ OLLAMA_HOST: ":9000" }, { ollamaUrl: "http://127.0.0.1:9000" }],
   [{ OLLAMA_HOST: "https://models.example/" }, { ollamaUrl: "https://models.example" }],
-  [{ OLLAMA_HOST: "127.0.0.1", OPENAI_API_KEY: "k" }, { ollamaUrl: null }],
+  [
+    { OLLAMA_HOST: "127.0.0.1", OPENAI_API_KEY: "k" },
+    { assistant: { api: "openai-responses", apiKey: "OPENAI_API_KEY", model: "gpt-6-astra" } },
+  ],
+  [{ OLLAMA_HOST: "127.0.0.1", GEMINI_API_KEY: "k" }, { ollamaUrl: "http://127.0.0.1:11434" }],
+  [{ OLLAMA_HOST: ":9000", ASSISTANT_MODEL: "m" }, { assistant: { api: "ollama", url: "http://127.0.0.1:9000", model: "m" } }],
   [{ CONCORDANCE_URL: "http://127.0.0.1:4100" }, { concordance: { addresses: ["127.0.0.1:4100"], apiKey: "dev" } }],
   [{ CONCORDANCE_URL: "127.0.0.1:1" }, { concordance: { addresses: ["127.0.0.1:1"], apiKey: "dev" } }],
   [

@@ -1,3 +1,4 @@
+import { type AssistantConfig, readAssistant } from "./assistant.ts";
 import { type ClusterConfig, readCluster } from "./cluster.ts";
 import { type DrainConfig, readDrain } from "./drain.ts";
 import { type EmbeddingConfig, readEmbedding } from "./embedding.ts";
@@ -6,7 +7,6 @@ import { type IdentityConfig, readIdentity } from "./identity.ts";
 import { type NetworkConfig, readNetwork } from "./network.ts";
 import { type NotificationConfig, readNotifications } from "./notifications.ts";
 import { type ObjectsConfig, readObjects } from "./objects.ts";
-import { readOllama } from "./ollama.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
 import { readNetworks } from "./private-networks.ts";
 import { type RateLimitConfig, readRateLimits } from "./rate-limits.ts";
@@ -16,7 +16,8 @@ import { type Env, flag, oneOf, type Variables, valueOrDefault } from "./variabl
 
 /** Gateway configuration, read from environment variables. */
 export interface Config
-  extends NetworkConfig,
+  extends AssistantConfig,
+    NetworkConfig,
     DrainConfig,
     RateLimitConfig,
     IdentityConfig,
@@ -31,8 +32,6 @@ export interface Config
   agentsFile: string | null;
   /** File with predefined rooms; null if there is none. */
   roomsFile: string | null;
-  /** Address of a local Ollama server whose models the gateway offers; null if there is none. */
-  ollamaUrl: string | null;
   podium: PodiumConfig | null;
   /** Model by which the search finds texts with a similar meaning; null if there is none. */
   embedding: EmbeddingConfig | null;
@@ -75,7 +74,7 @@ export function readConfig(variables: Env): Config {
     devMode,
     agentsFile: env["AGENTS_FILE"] || null,
     roomsFile: env["ROOMS_FILE"] || null,
-    ollamaUrl: readOllama(env, problems),
+    ...readAssistant(env, problems),
     podium: readPodium(env, problems),
     embedding: readEmbedding(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),

@@ -104,8 +104,15 @@ const AGENTS = {
   ANTHROPIC_API_KEY: {
     about: "without `AGENTS_FILE`: adds the agent [`assistant`](../guides/agents.md#use-a-language-model) with a model of Anthropic",
   },
-  OPENAI_API_KEY: { about: "without `AGENTS_FILE` and `ANTHROPIC_API_KEY`: the same with a model of OpenAI" },
-  OLLAMA_HOST: { about: "without the three above: the same with the newest model of this Ollama server, like `127.0.0.1:11434`" },
+  OPENAI_API_KEY: { about: "the same with a model of OpenAI. Of these keys and `OLLAMA_HOST`, the first in this table counts" },
+  OPENAI_BASE_URL: { about: "base URL of another server for `OPENAI_API_KEY`, with the Responses API or chat completions" },
+  OLLAMA_HOST: { about: "the same with the models of this Ollama server, like `127.0.0.1:11434`" },
+  GEMINI_API_KEY: { about: "the same with a Gemini model" },
+  GOOGLE_GENERATIVE_AI_API_KEY: { about: "another name of `GEMINI_API_KEY`" },
+  AZURE_OPENAI_API_KEY: { about: "with `AZURE_OPENAI_ENDPOINT`: the same with a deployment on Azure" },
+  AZURE_OPENAI_ENDPOINT: { about: "address of the Azure resource, like `https://example.openai.azure.com`" },
+  OPENROUTER_API_KEY: { about: "the same with a model of OpenRouter" },
+  ASSISTANT_MODEL: { ifUnset: "depends on the provider", about: "model of `assistant`; on Azure, the name of its deployment" },
   PODIUM_URL: { about: "base URL of [Podium](../guides/agents.md#agents-on-podium), a service that runs agents on other machines" },
   PODIUM_API_KEY: { about: "key for `PODIUM_URL`" },
   CREDIT_GRANTS: {

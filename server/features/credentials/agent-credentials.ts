@@ -1,5 +1,6 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
+import { headerSecrets } from "../../agents/secret-variables.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
@@ -8,7 +9,7 @@ import type { Credentials } from "./credentials.ts";
 /** Creates the source of the credentials that an agent receives when it starts. */
 export function agentCredentials(
   credentials: Pick<Credentials, "find">,
-  catalogue: Pick<AgentCatalogue, "credentials" | "apiKey" | "secrets">,
+  catalogue: Pick<AgentCatalogue, "credentials" | "apiKey" | "headerCredentials" | "secrets">,
 ): ProvisionSource {
   return async ({ tenantId, session: { agentType } }) => {
     const find = (name: string) => credentials.find(tenantId, name).catch((error: unknown) => unreadable(name, error));
@@ -20,8 +21,17 @@ export function agentCredentials(
       if (value === null) throw unavailable(`The agent needs the credential ${name}, which does not exist. Store it, and try again.`);
       environment[name] = value;
     }
-    const received = [...Object.values(environment), ...(apiKey === null ? [] : [apiKey])];
-    return { environment, apiKey, secrets: [...received, ...catalogue.secrets(agentType)] };
+    const headerCredentials: Record<string, string> = {};
+    for (const name of catalogue.headerCredentials(agentType)) {
+      const value = await find(name);
+      if (value !== null) headerCredentials[name] = value;
+    }
+    const received = [
+      ...Object.values(environment),
+      ...headerSecrets({}, Object.values(headerCredentials)),
+      ...(apiKey === null ? [] : [apiKey]),
+    ];
+    return { environment, apiKey, headerCredentials, secrets: [...received, ...catalogue.secrets(agentType)] };
   };
 }
 

@@ -100,6 +100,8 @@ export interface Agent {
   isDefault: boolean;
   /** Name of the language model. Absent if the agent chooses it by itself. */
   model?: string;
+  /** Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice. */
+  models?: string[];
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;
   /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
@@ -155,6 +157,8 @@ export interface AgentPricing {
   inputTokens?: Decimal;
   /** Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens. */
   cachedInputTokens?: Decimal;
+  /** Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens. */
+  cacheWriteTokens?: Decimal;
   /** Credits for 1,000 output tokens. */
   outputTokens?: Decimal;
   /**
@@ -2935,6 +2939,8 @@ export interface ModelUsage {
   outputTokens: Count;
   /** Number of the input tokens that were read from a cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
   /** Credits that these tokens were charged. Absent if they were not charged by themselves. */
   credits?: Decimal;
   /** Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. */
@@ -5197,6 +5203,8 @@ export interface TokenPricing {
   inputTokens?: Decimal;
   /** Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens. */
   cachedInputTokens?: Decimal;
+  /** Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens. */
+  cacheWriteTokens?: Decimal;
   /** Credits for 1,000 output tokens. */
   outputTokens?: Decimal;
 }
@@ -5557,6 +5565,8 @@ export interface TurnUsage {
   outputTokens: Count;
   /** Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
   /**
    * Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
    * requests of their subagents only here.
@@ -5696,6 +5706,8 @@ export interface UsageUpdated {
   outputTokens: Count;
   /** Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it. */
   cachedInputTokens?: Count;
+  /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. */
+  cacheWriteTokens?: Count;
   /** Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it. */
   models?: ModelUsage[];
   /** Cost so far. Absent if the agent reports none. */

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
 
-export type Api = EnsembleAgent["api"];
+export type Api = Extract<EnsembleAgent["api"], "openai" | "anthropic" | "ensemble">;
 
 /** A step of an answer, the same for all protocols. */
 export type Step =

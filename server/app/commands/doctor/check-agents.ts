@@ -2,6 +2,7 @@ import type { AcpAgent, AgentConfig, EnsembleAgent } from "../../../../generated
 import { isProgram } from "../../../agents/agent-problems.ts";
 import { readAgentsFile } from "../../../agents/agents-file.ts";
 import { ASSISTANT, assistantFor } from "../../../agents/default-assistant.ts";
+import { secretNames } from "../../../agents/secret-variables.ts";
 import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-fields.ts";
 import { ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
@@ -14,7 +15,7 @@ export async function checkAgents(file: string | null, env: Env): Promise<Findin
     if (assistant !== null) return checkModel(ASSISTANT, assistant, env);
     const message = "Only the built-in demo agents are available.";
     const remedy =
-      "Set ANTHROPIC_API_KEY or OPENAI_API_KEY for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
+      "Set ANTHROPIC_API_KEY, OPENAI_API_KEY or GEMINI_API_KEY for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
     return [{ check: "agents", status: "ok", message, remedy }];
   }
   let agents: Record<string, AgentConfig>;
@@ -56,9 +57,10 @@ async function checkAgent(name: string, agent: AgentConfig, env: Env): Promise<F
 }
 
 /** Checks the key of a model agent. Sends nothing to its endpoint. */
-function checkModel(name: string, { apiKey, model }: EnsembleAgent, env: Env): Finding[] {
-  if (apiKey === undefined || env[apiKey]) return [{ check: "agents", status: "ok", message: `${name} uses the model ${model}.` }];
-  const message = `${name} starts only for tenants with the credential ${apiKey}: the variable of this name is not set.`;
+function checkModel(name: string, agent: EnsembleAgent, env: Env): Finding[] {
+  const missing = secretNames(agent).find((secret) => !env[secret]);
+  if (missing === undefined) return [{ check: "agents", status: "ok", message: `${name} uses the model ${agent.model}.` }];
+  const message = `${name} starts only for tenants with the credential ${missing}: the variable of this name is not set.`;
   return [{ check: "agents", status: "warning", message, remedy: "Set it in the gateway's environment, or store the credential." }];
 }
 

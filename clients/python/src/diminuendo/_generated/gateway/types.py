@@ -596,6 +596,8 @@ class TokenPricing(TypedDict):
     """Credits for 1,000 input tokens."""
     cachedInputTokens: NotRequired[Decimal]
     """Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens."""
+    cacheWriteTokens: NotRequired[Decimal]
+    """Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens."""
     outputTokens: NotRequired[Decimal]
     """Credits for 1,000 output tokens."""
 
@@ -613,6 +615,8 @@ class AgentPricing(TypedDict):
     """Credits for 1,000 input tokens."""
     cachedInputTokens: NotRequired[Decimal]
     """Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens."""
+    cacheWriteTokens: NotRequired[Decimal]
+    """Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens."""
     outputTokens: NotRequired[Decimal]
     """Credits for 1,000 output tokens."""
     models: NotRequired[dict[str, TokenPricing]]
@@ -641,6 +645,8 @@ class Agent(TypedDict):
     """True for the agent that clients propose for new sessions."""
     model: NotRequired[str]
     """Name of the language model. Absent if the agent chooses it by itself."""
+    models: NotRequired[list[str]]
+    """Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice."""
     pricing: NotRequired[AgentPricing]
     """Price of the agent's turns. Absent if they are free."""
     problem: NotRequired[str]
@@ -2164,6 +2170,8 @@ class ModelUsage(TypedDict):
     """Output tokens, including those of reasoning."""
     cachedInputTokens: NotRequired[Count]
     """Number of the input tokens that were read from a cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
     credits: NotRequired[Decimal]
     """Credits that these tokens were charged. Absent if they were not charged by themselves."""
     unchargedCredits: NotRequired[Decimal]
@@ -2179,6 +2187,8 @@ class TurnUsage(TypedDict):
     """Output tokens, including those of the agent's reasoning; 0 if the agent reported none."""
     cachedInputTokens: NotRequired[Count]
     """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
     models: NotRequired[list[ModelUsage]]
     """Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
     requests of their subagents only here.
@@ -2574,6 +2584,8 @@ class UsageUpdated(TypedDict):
     """Output tokens used so far, including those of the agent's reasoning."""
     cachedInputTokens: NotRequired[Count]
     """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
     models: NotRequired[list[ModelUsage]]
     """Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it."""
     cost: NotRequired[Cost]

@@ -1,0 +1,61 @@
+import { z } from "zod";
+import { withHeaders } from "./language-model.ts";
+import type { ModelEndpoint, ModelTraits } from "./model-request.ts";
+import { PROVIDERS, type Provider } from "./providers.ts";
+
+/** Time in which a server must describe its model, in ms. */
+const TIMEOUT_MS = 3_000;
+
+/** The fields of llama.cpp's `/props` that are used. */
+const LlamaProps = z.object({
+  default_generation_settings: z.object({ n_ctx: z.int().positive() }),
+  chat_template_caps: z.object({ supports_reasoning_effort: z.boolean().optional() }).optional(),
+});
+
+interface Facts {
+  /** Absent if they are not known. */
+  readonly efforts?: readonly string[] | undefined;
+  readonly contextTokens?: number;
+}
+
+const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: ModelEndpoint) => Promise<Facts>>> = {
+  async openai({ model }) {
+    const { openaiModelCapabilities } = await import("@ai-sdk/openai");
+    return factsOf(openaiModelCapabilities(model)?.endpoints.responses?.capabilities.reasoning);
+  },
+  async anthropic({ model }) {
+    const { anthropicModelCapabilities } = await import("@ai-sdk/anthropic");
+    const reasoning = anthropicModelCapabilities(model)?.endpoints.messages?.capabilities.reasoning;
+    if (reasoning?.support !== true) return factsOf(reasoning);
+    // For older models, the client converts an effort to a budget of tokens.
+    const efforts = reasoning.adaptive ? (reasoning.efforts ?? []) : ["low", "medium", "high"];
+    return { efforts: reasoning.canDisable ? ["none", ...efforts] : efforts };
+  },
+  async gemini({ model }) {
+    const { googleModelCapabilities } = await import("@ai-sdk/google");
+    return factsOf(googleModelCapabilities(model)?.endpoints.generateContent?.capabilities.reasoning);
+  },
+  async "llama.cpp"(endpoint) {
+    const { url, model, key } = endpoint;
+    const response = await withHeaders(endpoint, fetch)(`${url.replace(/\/v1$/, "")}/props?${new URLSearchParams({ model })}`, {
+      headers: { authorization: `Bearer ${key}` },
+      redirect: "error",
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
+    const { default_generation_settings: settings, chat_template_caps: template } = LlamaProps.parse(await response.json());
+    // The server can turn reasoning off by itself. Other efforts are up to the model's template.
+    return { contextTokens: settings.n_ctx, efforts: template?.supports_reasoning_effort ? PROVIDERS["llama.cpp"].efforts : ["none"] };
+  },
+};
+
+function factsOf(reasoning: { readonly support: unknown; readonly efforts?: readonly string[] | undefined } | undefined): Facts {
+  return { efforts: reasoning?.support === false ? [] : reasoning?.efforts };
+}
+
+/** Returns what the provider's package or server knows about a model. Never rejects: a request reports a server that is down. */
+export async function modelTraits(endpoint: ModelEndpoint): Promise<ModelTraits> {
+  const provider = PROVIDERS[endpoint.api];
+  const facts: Facts = provider.traits === undefined ? {} : await SOURCES[provider.traits](endpoint).catch(() => ({}));
+  const { efforts, contextTokens = null } = facts;
+  return { efforts: efforts === undefined ? null : provider.efforts.filter((effort) => efforts.includes(effort)), contextTokens };
+}
