@@ -9,7 +9,7 @@ import { createTools, TOOL_GROUPS } from "./create-tools.ts";
 import { expectedUsage } from "./expected-usage.ts";
 import { instructionsFor } from "./instructions.ts";
 import type { ModelClient } from "./model-client.ts";
-import type { ModelSelection } from "./model-selection.ts";
+import type { ModelSelection, SelectedModel } from "./model-selection.ts";
 import { RejectedContent } from "./rejected-content.ts";
 import { repositoryInstructions } from "./repository-instructions.ts";
 import { earlierMessages, promptMessage } from "./session-messages.ts";
@@ -60,7 +60,8 @@ export class EnsembleInstance implements AgentInstance {
   prompt(input: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
     const { selection, models } = this.#options;
     // A turn keeps its model and effort, because signed reasoning is valid only for the model that wrote it.
-    const { endpoint, contextTokens, outputTokens } = selection.current;
+    const selected = selection.current;
+    const { endpoint, outputTokens } = selected;
     const turn = new TurnLoop({
       tools: this.#tools,
       output,
@@ -75,7 +76,7 @@ export class EnsembleInstance implements AgentInstance {
       },
     });
     this.#turn = turn;
-    const outcome = this.#run(turn, input, output, contextTokens);
+    const outcome = this.#run(turn, input, output, selected);
     this.#running = outcome.catch(() => undefined);
     return outcome;
   }
@@ -111,7 +112,7 @@ export class EnsembleInstance implements AgentInstance {
     this.#exit(null);
   }
 
-  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput, contextTokens: number): Promise<TurnOutcome> {
+  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput, { endpoint, contextTokens }: SelectedModel): Promise<TurnOutcome> {
     const { context, root, state } = this.#options;
     const { text, seq } = state.fields.summary ?? { text: null, seq: 0 };
     const earlier = await earlierMessages(context.conversation, seq, contextTokens * BYTES_PER_TOKEN);
@@ -129,7 +130,7 @@ export class EnsembleInstance implements AgentInstance {
       ask: (question) => turn.answer(question),
       warn: context.warn,
     });
-    const rejected = new RejectedContent(state, entry.model, turns);
+    const rejected = new RejectedContent(state, endpoint.model, turns);
     return turn.run([...(summary === undefined ? [] : [summary]), ...earlier.messages, prompt], window, rejected);
   }
 
